@@ -15,7 +15,7 @@ const TASKS = {
   ring: 'operate a real ring: status, health, stress, remove, keys, export, import (--help)',
   soak: 'run a long test outside CI: swarm, saboteurs, mutants, stack, ring, migration, class',
   wasm: 'build the wasm module and its JavaScript bindings into www/pkg',
-  build: 'build the site into dist/ and check its size budgets (--url ADDRESS)',
+  build: 'build the site into dist/ and check its size budgets (--url URL, --repository URL)',
   single: 'build the page as one HTML file that works offline',
   prepare: 'build the package’s contents (npm runs this before packing)',
   bench: 'benchmark two workloads, natively and as wasm under Node (--json, --runs N)',

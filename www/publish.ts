@@ -7,7 +7,14 @@ import { createHash } from 'node:crypto';
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { build, type LibraryOptions, type Plugin, type Rolldown, runnerImport } from 'vite';
+import {
+  build,
+  type HtmlTagDescriptor,
+  type LibraryOptions,
+  type Plugin,
+  type Rolldown,
+  runnerImport,
+} from 'vite';
 import { assetsIn, type Release, WORKER_FILE } from './offline/release.ts';
 import { engineTag } from './site/engine-tag.ts';
 import { manual } from './site/plugin.ts';
@@ -29,6 +36,16 @@ const preview: Plugin = {
     };
   },
 };
+
+/** `src/ui/repository.ts` reads this tag. */
+export const repository = {
+  name: 'repository',
+  transformIndexHtml(): HtmlTagDescriptor[] {
+    const { SITE_REPOSITORY: href } = process.env;
+    const attrs = { id: 'repository', rel: 'vcs-git', href };
+    return href ? [{ tag: 'link', attrs, injectTo: 'head' }] : [];
+  },
+} satisfies Plugin;
 
 /** Bundles a script into one file that imports nothing. */
 async function standalone(path: string, target: string): Promise<string> {
@@ -124,4 +141,4 @@ const firstFrame: Plugin = {
   },
 };
 
-export const site = [preview, manual, offline, first, earlyTheme, firstFrame];
+export const site = [preview, repository, manual, offline, first, earlyTheme, firstFrame];

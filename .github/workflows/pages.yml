@@ -34,7 +34,9 @@ jobs:
           key: pages-${{ hashFiles('Cargo.lock', 'Cargo.toml', 'rust-toolchain.toml') }}
       - uses: actions/configure-pages@v6
         id: pages
-      - run: npm run build -- --url "${{ steps.pages.outputs.base_url }}/"
+      - run: >-
+          npm run build -- --url "${{ steps.pages.outputs.base_url }}/"
+          --repository "${{ github.server_url }}/${{ github.repository }}"
       # Only the site's tests, so that an edit to a fork's manual cannot stop its publication.
       # Nothing is rebuilt: they run against the files that are uploaded below.
       - run: npm test -- quick e2e

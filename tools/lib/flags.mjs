@@ -32,3 +32,17 @@ export function portOf(text) {
   if (Number.isInteger(port) && port > 0 && port < 65536) return port;
   throw new Trouble(`--port: found ${text}, allowed 1 to 65535`, 2);
 }
+
+/**
+ * Returns the web address of a repository, without a final slash or `.git`.
+ * @param {string} text
+ */
+export function repositoryOf(text) {
+  const allowed = 'allowed the web address of a repository, such as https://github.com/OWNER/NAME';
+  const url = /^https?:\/\/\S+$/i.test(text) && URL.canParse(text) ? new URL(text) : null;
+  // A remote's address may hold a token, which must reach neither the site nor a log.
+  if (text.includes('@')) throw new Trouble(`--repository: found a user name, ${allowed}`, 2);
+  const path = url?.pathname.replace(/(\.git)?\/*$/, '');
+  if (url && path && !/[?#]/.test(text)) return url.origin + path;
+  throw new Trouble(`--repository: found ${text || 'nothing'}, ${allowed}`, 2);
+}

@@ -16,12 +16,18 @@ const MANUAL = ['docs', 'README.md', 'CONTRIBUTING.md', 'CHANGELOG.md'];
 // dist/ counts too, because other commands write it.
 const INPUTS = ['www', 'src/sim/scenario/schema.json', 'package-lock.json', 'dist', ...MANUAL];
 
-/** `url` is where it will be, for previews of its links. */
-export async function buildPage(url) {
+/**
+ * @typedef {object} Publication
+ * @property {string} [url] Where the site will be, for previews of its links.
+ * @property {string} [repository] The web address of its source.
+ */
+
+/** @param {Publication} [publication] */
+export async function buildPage(publication) {
   await provisionBuild();
   await ensureWasm({ optimised: true });
   console.log('Building the page …');
-  await writePage(url);
+  await writePage(publication);
 }
 
 /**
@@ -35,11 +41,14 @@ export async function emptySite(folder) {
   }
 }
 
-/** With the modules that stand in www/pkg. */
-export async function writePage(url) {
+/**
+ * Builds with the modules that are in www/pkg.
+ * @param {Publication} [publication]
+ */
+export async function writePage({ url, repository = '' } = {}) {
   await emptySite(dist);
   const args = ['build', 'www', '--config', 'www/vite.config.ts', '--logLevel', 'warn'];
-  const env = url ? { SITE_URL: url } : {};
+  const env = { ...(url && { SITE_URL: url }), SITE_REPOSITORY: repository };
   if ((await tool('vite', args, { env })) !== 0)
     throw new Trouble('The page failed to build; see above.');
   // In a clone that npm made to pack it, nothing has been built yet.

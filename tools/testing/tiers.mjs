@@ -103,6 +103,7 @@ export const TIERS = {
       spec('explore/shop-stories'),
       spec('explore/shop-views', 'opens on the same affected cart'),
       spec('explore/trouble', 'a module that cannot be fetched'),
+      spec('explore/trouble', 'knows its repository'),
       spec('explore/why', 'a hint is traced to the crash'),
       spec('learn/first-frame', 'chosen while'),
       spec('learn/learn', 'seven clicks lead to lesson 1 at 390'),

@@ -102,12 +102,19 @@ ${head}
 <header class="site"><a class="skip" href="#main-text">Skip to the text</a>
 <a class="home" href="../"><img src="${ICON}" alt="" width="24" height="24">Dynamo Playground</a>
 <nav aria-label="Site">${link(ARTICLE, 'Dynamo in 15 minutes', page)}
-${link('index.html', 'Manual', page)} ${link('glossary.html', 'Glossary', page)} ${extraLink}</nav>
+${link('index.html', 'Manual', page)} ${link('glossary.html', 'Glossary', page)} ${extraLink}
+${sourceLink()}</nav>
 ${page.permalink === SEARCH ? '' : SEARCH_FORM}${THEME_MENU}</header>
 ${body}
 </body>
 </html>
 `;
+}
+
+/** Sends no Referer, which could carry what the reader has searched for. */
+function sourceLink(): string {
+  const { SITE_REPOSITORY: href } = process.env;
+  return href ? `<a href="${escaped(href)}" rel="noreferrer">Source</a>` : '';
 }
 
 function link(href: string, text: string, { permalink }: PageData): string {

@@ -1,11 +1,13 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { runInNewContext } from 'node:vm';
-import { expect, test } from 'vitest';
+import { expect, onTestFinished, test, vi } from 'vitest';
 import released from '../../tests/fixtures/released/manual-addresses.json' with { type: 'json' };
 import catalogue from '../content/catalogue.json' with { type: 'json' };
 import glossary from '../content/glossary.json' with { type: 'json' };
+import { repository } from '../publish.ts';
 import { withTerms } from './glossary.ts';
+import { searchLayout } from './layouts.ts';
 import { renderManual } from './manual.ts';
 import { MOVED_PAGES, MOVED_SECTIONS } from './moved.ts';
 import { publishedAs, ROOT, readText, relink } from './sources.ts';
@@ -42,6 +44,20 @@ test('every link is relative, and leads to a published file and an existing anch
     }
   }
   expect(dead).toEqual([]);
+});
+
+test('the page and the manual link to a repository only if the build has one', () => {
+  const links = () => [
+    repository.transformIndexHtml().map(({ attrs }) => `${attrs?.id} ${attrs?.href}`),
+    searchLayout().match(/<a [^>]*>Source<\/a>/g),
+  ];
+  expect(links()).toEqual([[], null]);
+  vi.stubEnv('SITE_REPOSITORY', 'https://git.example/ann/playground');
+  onTestFinished(() => void vi.unstubAllEnvs());
+  expect(links()).toEqual([
+    ['repository https://git.example/ann/playground'],
+    ['<a href="https://git.example/ann/playground" rel="noreferrer">Source</a>'],
+  ]);
 });
 
 test('each term and synonym names exactly one entry of the glossary', () => {

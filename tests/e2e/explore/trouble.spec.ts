@@ -133,6 +133,7 @@ test('a trap ends the engine, shows what is known, and the run can be handed on 
   await expect(panel).toContainText('mallard-42');
   await expect(panel).toContainText(/([0-9a-f]{4} ){3}[0-9a-f]{4}/);
   await expect(page.getByRole('region', { name: 'Checks' })).toContainText('stopped');
+  await expect(panel.getByRole('link')).toHaveCount(0);
 
   const script = await copiedScript(page);
   expect(script.map((entry) => entry.put.value)).toEqual(['milk', 'milk, eggs']);
@@ -167,6 +168,43 @@ test('a trap ends the engine, shows what is known, and the run can be handed on 
     [face, JSON.stringify(report.scenario)],
   );
   expect(Object.values(ops).map((op) => op.outcome)).toEqual(['ok', 'ok']);
+});
+
+test('a site that knows its repository links to it, and offers an issue after a trap', async ({
+  page,
+  context,
+}) => {
+  await page.goto('/');
+  await expect(page.getByRole('link', { name: 'Manual' })).toBeVisible();
+  const source = page.getByRole('link', { name: 'Source' });
+  await expect(source).toHaveCount(0);
+
+  const repository = new URL('/ann/playground', page.url()).href;
+  await page.route(
+    ({ pathname }) => pathname === '/',
+    async (route) => {
+      const response = await route.fetch();
+      const tag = `<link id="repository" href="${repository}">`;
+      await route.fulfill({ response, body: (await response.text()).replace('<link', `${tag}$&`) });
+    },
+  );
+  await page.reload();
+  await expect(source).toHaveAttribute('href', repository);
+
+  await damaged(page);
+  const ring = await Playground.open(page);
+  await ring.put('milk', 'A');
+  await ring.put('eggs', 'B');
+  const panel = page.getByRole('alertdialog');
+  const error = await panel.locator('code').first().innerText();
+  await context.route('**/issues/new?*', (route) => route.fulfill({ body: 'A form' }));
+  const opened = context.waitForEvent('request', (one) => one.url().startsWith(repository));
+  await panel.getByRole('link', { name: 'Open an issue' }).click();
+  const request = await opened;
+  expect(await request.allHeaders()).not.toHaveProperty('referer');
+  const body = new URL(request.url()).searchParams.get('body');
+  expect(body).toContain(error);
+  expect(body).not.toMatch(/milk|mallard/);
 });
 
 async function copiedScript(page: Page): Promise<{ put: { value: string } }[]> {

@@ -23,6 +23,7 @@ import { knownRings } from '../state/rings';
 import { SHOP } from '../state/shop/scenario';
 import type { UiState } from '../state/ui-state';
 import { GLOSSARY, hasManual, MANUAL, manualLink } from '../ui/manual';
+import { sourceLink } from '../ui/repository';
 import type { MenuPage } from './menu';
 import type { Parts } from './parts';
 import { VIEWS } from './views';
@@ -44,7 +45,7 @@ export function directory(parts: Parts, page: MenuPage, query: string): Template
   const progress = ui.link({ page: { kind: 'practice', name: 'progress' } });
   const reading = html`${manualLink(MANUAL, 'Manual')} ${manualLink(GLOSSARY, 'Glossary')}`;
   return html`${shown} <p class="reading"><button class="link" @click=${progress}>My progress</button>
-    ${hasManual(ui) ? reading : nothing}</p>`;
+    ${hasManual(ui) ? reading : nothing} ${sourceLink(ui)}</p>`;
 }
 
 /** The gallery puts its own entries first, and the other pages put the passages first. */

@@ -8,6 +8,7 @@ import type { RunView } from '../state/run-store';
 import { isShop } from '../state/shop/scenario';
 import { current, header, placeLink, quorumSettings } from '../ui/header';
 import { ARTICLE, ARTICLE_TITLE, hasManual, MANUAL, manualLink } from '../ui/manual';
+import { sourceLink } from '../ui/repository';
 import type { Parts } from './parts';
 
 export function learnHeader(parts: Parts): TemplateResult {
@@ -16,7 +17,7 @@ export function learnHeader(parts: Parts): TemplateResult {
   const join = html`<div class="join"
     ><button class="btn" @click=${askForCode(app)}>Join a class</button></div>`;
   const middle = html`<p><span>How Amazon’s Dynamo, a key-value store, keeps accepting writes while
-      machines fail</span> ${hasManual(app.ui) ? reading : nothing}</p>
+      machines fail</span> ${hasManual(app.ui) ? reading : nothing} ${sourceLink(app.ui)}</p>
     ${hostsClasses(app) && !app.guide.isLesson ? join : nothing}`;
   return header({ host: parts.host, middle, links: links(parts), toggleKeys });
 }

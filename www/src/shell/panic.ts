@@ -5,8 +5,10 @@ import { lastGoodSecond, type Report } from '../engine/report';
 import { OUT_OF_MEMORY } from '../engine/trap';
 import type { App } from '../state/app';
 import { seconds } from '../state/text';
+import { repositoryLink, repositoryOf } from '../ui/repository';
 import { saveJson } from '../ui/save';
 import { sign } from '../ui/sign';
+import { issueAddress } from './issue-address';
 
 const BUG = 'This is a bug in the playground, not a simulated fault.';
 
@@ -45,8 +47,17 @@ export class PanicPanel {
         <button class="btn" @click=${() => save(report)}>Save report</button>
         ${this.#back(report)}
       </div>
+      ${isBug ? this.#issue(report) : nothing}
       <p class="unseen" data-announce>${this.#copied === 'yes' ? 'Copied.' : ''}</p>
     </div>`;
+  }
+
+  #issue(report: Report): TemplateResult | typeof nothing {
+    const repository = repositoryOf(this.#app.ui);
+    if (!repository) return nothing;
+    const link = repositoryLink(issueAddress(repository, report, location.host), 'Open an issue');
+    return html`<p class="issue">${link} with only the build and the error. You can paste your
+      scenario into it.</p>`;
   }
 
   #copyWord(): string {
