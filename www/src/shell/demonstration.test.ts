@@ -130,14 +130,25 @@ test('the picture of detection shows what its sentence counts, and a timeout', a
 });
 
 test('the last answer has a version from each side, and a merge that supersedes both', async () => {
-  const { press, ui, playback, session, state, demonstration } = await opened('conflict');
+  const { app, press, ui, playback, session, state, demonstration } = await opened('conflict');
   await press('Heal the partition');
   // The picture opens by itself once the run has ended.
   while (!(await playback.advance(playback.limit)));
   await session.pull();
   await vi.waitUntil(() => state().startsWith('conflict answered'), 60_000);
   const [siblings, merge] = ui.stories.story.steps.map(({ comparison }) => comparison.rows);
-  expect(siblings.filter(({ value }) => value.startsWith('From East'))).toHaveLength(1);
+  // During the partition, only a coordinator on a write's own side could advance its clock.
+  const east = simulatedRing(app)
+    .situation()
+    .zones.find(({ name }) => name === 'East').nodes;
+  const sides = siblings.map(({ value, entries }) => {
+    const ahead = entries.filter(({ isAhead }) => isAhead).map(({ text }) => text.split(':')[0]);
+    return [value.startsWith('From East'), ...new Set(ahead.map((node) => east.includes(node)))];
+  });
+  expect(sides.sort()).toEqual([
+    [false, false],
+    [true, true],
+  ]);
   const [one, other, merged] = merge.map(({ value, entries }) => ({
     items: /“(.*)”/.exec(value)[1].split(', '),
     clock: Object.fromEntries(entries.map(({ text }) => text.split(':'))),

@@ -351,6 +351,13 @@ test.each([
   expect(designsOf({ n: 3, r: 2, w: 2 }, [changes]).at(-1)?.name).toBe(name);
 });
 
+test.each([
+  [{ r: 1, w: 2 }, 'W = 2'],
+  [{ r: 3, w: 3 }, 'R = 3'],
+])('beside a run with R = 1 and W = 3, a design with %j is named “%s”', (changes, name) => {
+  expect(designsOf({ n: 3, r: 1, w: 3 }, [changes]).at(-1)?.name).toBe(name);
+});
+
 test('a run that is no standard design is named by how it differs from Dynamo', () => {
   expect(designsOf({ n: 3, r: 2, w: 3 }, [])[0]).toMatchObject({ name: 'W = 3', isThisRun: true });
 });

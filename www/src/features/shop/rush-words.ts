@@ -1,6 +1,5 @@
 /** What the shop says about a rush, and about the nodes that were added or removed. */
 
-import { changesMembership } from '../../engine/actions';
 import { percent } from '../../state/outcomes';
 import { measuredSizes, presentSize } from '../../state/shop/traffic';
 import type { Situation } from '../../state/situation';
@@ -14,10 +13,10 @@ const SIZES_NAMED = 5;
 export const isMeasured = (situation: Situation): boolean =>
   presentSize(situation.report, situation.incident)?.nodes === memberCount(situation);
 
-export function movedText({ report: { rebalancing }, actions }: Situation): string {
+/** The report counts all joins and removals that overlapped as one rebalancing. */
+export function movedText({ report: { rebalancing } }: Situation): string {
   if (!rebalancing) return '';
-  const change = actions.findLast(changesMembership)?.kind === 'join' ? 'join' : 'removal';
-  return `The last ${change} moved ${rebalancing.moved} of ${count(rebalancing.replicas, 'replica')}.`;
+  return `The last rebalancing moved ${rebalancing.moved} of ${count(rebalancing.replicas, 'replica')}.`;
 }
 
 function servedText({ report }: Situation): string {

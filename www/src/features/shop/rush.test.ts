@@ -144,7 +144,7 @@ test('the result agrees with the counts of requests, and with what the new nodes
   const first = `${Math.round((100 * served) / asked)}% by 12 nodes`;
   expect(scalingResult(situation())).toContain(first);
   expect(scalingResult(situation())).toContain(
-    `${Math.round(100 * servedShare(run.snap.health, run.incident))}% by 15. The last join moved ${stored.length} of 360`,
+    `${Math.round(100 * servedShare(run.snap.health, run.incident))}% by 15. The last rebalancing moved ${stored.length} of 360`,
   );
   expect(
     incidentSteps(situation(), run.snap.news).flatMap((it) => [it.title, ...it.details]),
