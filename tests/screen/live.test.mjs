@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { loadModule } from '../stack/world.mjs';
 import { CART, settingsOf, withVisit } from './visit.mjs';
 
-const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..40' : '0..8');
+const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..40' : '0..4');
 const [FROM, TO] = SEEDS.split('..').map(Number);
 const ACTIONS = 25;
 
@@ -91,6 +91,25 @@ test.each(['kill', 'lose-disk'])('a removal that waits for refills can go on (%s
     expect(await world.scheduler.until(() => !one.truth().isMoving, 60_000, 1_000)).toBe(true);
   }),
 );
+
+test('a removal that a partition blocks offers to heal it, and not to use force', () =>
+  withVisit(DEFAULT_RING, async (one) => {
+    const { commands, confirmations, ring, world } = one;
+    const confirm = async (label) => {
+      expect(confirmations.question.action.label).toBe(label);
+      await one.run(label, confirmations.question.action.run);
+      await world.scheduler.pass(3_000);
+    };
+    await one.run('partition', () => commands.partition([...'ABC'], [...'DEF']));
+    await world.scheduler.pass(3_000);
+    await one.run('ask', () => confirmations.remove('B'));
+    await confirm('Remove B');
+    expect(confirmations.question.caption).toContain('Heal the network partition first');
+    await confirm('Heal the network');
+    await confirm('Remove B');
+    const names = () => ring.members.map(({ name }) => name).join('');
+    expect(await world.scheduler.until(() => names() === 'ACDEF', 30_000, 500)).toBe(true);
+  }));
 
 test('a removed node that keeps its data is not said to transfer it', () =>
   withVisit({ seed: 0, hosts: 'durable-object', settings: settingsOf(0) }, async (one) => {

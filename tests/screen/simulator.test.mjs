@@ -10,7 +10,7 @@ import { CART, FIRST_MINUTE } from '../../www/src/state/content/scenarios';
 import { RunStore } from '../../www/src/state/run-store';
 import { falsehoodOn, flawOn, weighted } from './screen.mjs';
 
-const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..640' : '0..100');
+const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..640' : '0..50');
 const [FROM, TO] = SEEDS.split('..').map(Number);
 const ACTIONS = 30;
 

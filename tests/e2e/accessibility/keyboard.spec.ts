@@ -1,6 +1,6 @@
 /** What a hand on the keyboard can do, and what a screen reader is told. */
 
-import { expect } from '@playwright/test';
+import { expect, type Locator } from '@playwright/test';
 import { test } from '../support/light';
 import { Playground } from '../support/page';
 
@@ -64,4 +64,65 @@ test('a cut is chosen without a pointer, one way if wished', async ({ page }) =>
   await expect(ring.sentence).toContainText('blocks messages from B to A, C, D, E and F');
   await ring.button('Heal all').press('Enter');
   await expect(ring.button('Heal all')).toBeHidden();
+});
+
+/** Moves the focus with Tab or Shift+Tab alone, and then presses `key`. */
+async function tabTo(goal: Locator, key: string): Promise<void> {
+  const { keyboard } = goal.page();
+  await expect(goal).toBeVisible();
+  // A lookup by role is too slow to repeat after each press.
+  const element = await goal.elementHandle();
+  let way = '';
+  for (let presses = 0; presses < 90; presses++) {
+    const position = await element?.evaluate((it) => {
+      const focused = (it.getRootNode() as ShadowRoot).activeElement;
+      if (focused === it) return 'here';
+      const order = focused?.compareDocumentPosition(it) ?? 0;
+      return order & Node.DOCUMENT_POSITION_PRECEDING ? 'before' : 'after';
+    });
+    if (position === 'here') return keyboard.press(key);
+    way ||= position === 'before' ? 'Shift+Tab' : 'Tab';
+    await keyboard.press(way);
+  }
+  throw new Error(`${way} does not reach ${goal}`);
+}
+
+test('Tab reaches the speed, and all that makes and merges siblings', async ({ page }) => {
+  const ring = await Playground.open(page);
+  const choice = (name: string) => page.getByRole('combobox', { name });
+  const field = (name: string) => page.getByRole('textbox', { name });
+  const answered = async (text: RegExp) => {
+    await expect(ring.answers.first()).toContainText(text.source.slice(0, 2));
+    await ring.advance(3000);
+    await ring.accepted(text);
+  };
+  await tabTo(page.locator('.ring [tabindex="0"]'), ']');
+  await tabTo(ring.button('Speed and steps'), 'Enter');
+  const speed = page.getByRole('slider', { name: 'Speed' });
+  await expect(speed).toHaveAttribute('aria-valuetext', /200 ms/);
+  await page.keyboard.press('[');
+  await expect(speed).toHaveAttribute('aria-valuetext', /100 ms/);
+
+  await tabTo(ring.button('Partition…'), 'Enter');
+  for (const name of 'ABC') await tabTo(ring.button(`Side of node ${name}`), 'Space');
+  await tabTo(ring.button('Partition'), 'Enter');
+  for (const [via, value, answer] of [
+    ['B', 'jam', /p1.*accepted/s],
+    ['F', 'tea', /p2.*accepted/s],
+  ] as const) {
+    await tabTo(choice('via'), via);
+    await tabTo(field('value'), 'ControlOrMeta+a');
+    await page.keyboard.type(`${value}\n`);
+    await answered(answer);
+  }
+  await tabTo(ring.button('Heal all'), 'Enter');
+  await expect(ring.button('Heal all')).toBeHidden();
+  await ring.advance(30_000);
+  await tabTo(choice('operation'), 'ArrowDown');
+  await tabTo(field('key'), 'Enter');
+  await answered(/g1.*2 versions/s);
+  await tabTo(ring.button('Merge'), 'Enter');
+  await expect(field('value')).toHaveValue('jam, tea');
+  await tabTo(ring.button('Send'), 'Enter');
+  await answered(/p3.*accepted/s);
 });

@@ -119,3 +119,32 @@ test('a clogged link is drawn while it holds what is sent, and a heal ends it', 
   await ring.at(scenario, 6001);
   await expect(drawn).toHaveCount(0);
 });
+
+test('whichever node is dead, a put goes through one that is up, unless the dead one is chosen', async ({
+  page,
+}) => {
+  const ring = await Playground.open(page);
+  for (const [i, name] of ['A', 'B', 'C', 'D', 'E', 'F'].entries()) {
+    await ring.node(name).click();
+    await ring.button(`Kill ${name}`).click();
+    await ring.button('Send').click();
+    await expect(ring.answers.first()).toContainText(`p${i + 1}`);
+    await ring.advance(3000);
+    await expect(ring.answers.first()).toContainText(/accepted/);
+    await expect(ring.answers.first()).not.toContainText(`via ${name}`);
+    await ring.node(name).click();
+    await ring.button(`Restart ${name}`).click();
+  }
+  await ring.node('B').click();
+  await ring.button('Kill B').click();
+  await ring.put('milk', 'B');
+  await ring.advance(3000);
+  await ring.accepted(/node B is down.*refused/s);
+  const [digest, again] = await face(page, async (it) => {
+    const [{ now_ms }, before] = [await it.state(), await it.digest()];
+    await it.load(await it.scenario());
+    await it.seek(now_ms);
+    return [before, await it.digest()];
+  });
+  expect(again).toBe(digest);
+});

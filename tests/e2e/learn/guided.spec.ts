@@ -1,7 +1,7 @@
 /** A list of tasks by Next and the pointer alone: on a laptop, on a wall, on a phone. */
 
 import { expect, type Page, test } from '@playwright/test';
-import { animations, Playground } from '../support/page';
+import { animations, face, Playground } from '../support/page';
 
 class Reader {
   readonly ring: Playground;
@@ -65,7 +65,6 @@ class Reader {
   }
 
   async done(tasks: number): Promise<void> {
-    if (!this.#isPhone && (this.#page.viewportSize()?.width ?? 0) < 1200) return;
     await this.#to('Guide');
     await expect(this.ring.tasks.filter({ hasText: ', done' })).toHaveCount(tasks);
   }
@@ -102,5 +101,30 @@ for (const [width, height] of [
     await reader.press('Send');
     await reader.next(/succeeded/);
     await reader.done(7);
+  });
+}
+
+for (const width of [900, 390]) {
+  test(`at ${width} pixels the guide is folded, and what to do next is still in sight`, async ({
+    page,
+  }) => {
+    await page.setViewportSize({ width, height: 800 });
+    const reader = new Reader(await Playground.openTasks(page));
+    const { ring } = reader;
+    await face(page, (it) => it.run());
+    const first = page
+      .getByRole('main')
+      .getByText('Click node C and kill it. Can Ann still fill her cart?')
+      .filter({ visible: true });
+    await expect(first).toBeVisible();
+    await reader.act('C', 'Kill C');
+    await expect(first).toBeHidden();
+    await expect(page.getByText('C is down. Now press Send to write the cart.')).toBeVisible();
+    await reader.press('Send');
+    await expect(ring.answers.first()).toContainText('p1');
+    await ring.advance(3000);
+    await expect(page.getByRole('button', { name: /^Node \w+, up, .*1 hint/ })).toHaveCount(1);
+    await page.getByRole(width < 720 ? 'tab' : 'button', { name: 'Guide', exact: true }).click();
+    await expect(ring.tasks.first()).toContainText('done');
   });
 }

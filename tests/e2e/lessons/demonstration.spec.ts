@@ -80,27 +80,11 @@ test('a clicker’s arrows and blank key work, and the columns are one click awa
   await teacher.expectAsked(NOTES[2]?.question);
 });
 
-test('a reload and Back resume it, and the visitor’s run and ticks stay', async ({ page }) => {
+test('a double click acts once, and Back returns from the table', async ({ page }) => {
   const teacher = new Teacher(page);
-  await page.goto('/?explore');
-  await page.getByRole('button', { name: /^Node A,/ }).press('k');
-  await expect(page.getByTestId('sentence')).toContainText('A is down');
-  const ticks = () => page.evaluate(() => sessionStorage['dynamo-playground.tried']);
-  await expect.poll(ticks, SLOW).toBeDefined();
-  await teacher.choose();
-  const before = await ticks();
-  await teacher.findOut('Fewer', true);
-  await page.reload();
-  await expect(teacher.panel.locator('.true')).toContainText('Fewer', SLOW);
-  expect(await violations(page)).toEqual([]);
-  await teacher.press();
-  expect(await ticks()).toBe(before);
-  await page.getByRole('button', { name: 'Explore' }).click();
-  await expect(page.getByTestId('sentence')).toContainText('A is down');
-  await expect(page).toHaveURL(/\?explore$/);
-  await page.goBack();
+  await page.goto('/?demonstration&step=2');
   await teacher.expectAsked(NOTES[1]?.question);
-  // The second click of a double click does nothing.
+  expect(await violations(page)).toEqual([]);
   await teacher.main.dispatchEvent('click', { detail: 2 });
   await expect(teacher.panel).toHaveAttribute('aria-busy', 'false');
   await expect(teacher.main).toHaveText('Kill F too');

@@ -78,17 +78,3 @@ test('a write that last write wins discards is named', async ({ page }) => {
   await expect(live.caption).toContainText('Ann’s write of “milk” was acknowledged, but', SLOW);
   await expect(status(page)).toHaveText('Recovered, 1 write discarded', SLOW);
 });
-
-test('a removal that a partition blocks offers to heal it, and not to use force', async ({
-  page,
-}) => {
-  const live = await Live.open(page);
-  await live.partition(['A', 'B', 'C']);
-  await live.choose('B', 'Remove from the ring');
-  await live.press('Remove B');
-  await expect(live.caption).toContainText('Heal the network partition first', SLOW);
-  await expect(page.getByRole('button', { name: /Force/ })).toHaveCount(0);
-  await live.press('Heal the network');
-  await live.press('Remove B');
-  await expect(live.nodes).toHaveCount(5, SLOW);
-});

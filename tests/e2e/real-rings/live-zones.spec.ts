@@ -1,9 +1,8 @@
-/** A live ring whose workers have zones. */
+/** A live ring whose workers have zones. `tests/stack` checks what survives the loss of one. */
 
 import { expect, type Page, test } from '@playwright/test';
 import { Live, SLOW } from '../support/live';
 
-const KEYS = Array.from({ length: 24 }, (_, i) => `k${i}`);
 const ZONES = { Zones: 'West, Central, East' };
 
 const status = (page: Page) => page.getByTestId('status');
@@ -34,48 +33,15 @@ const erase = (page: Page, names: string) =>
     [...names].map((node) => ({ crash: { node, disk: 'lose' } })),
   );
 
-test('the workers of a zone lose their disks, and every key is served and recovers', async ({
+test('new nodes get the smallest zone, and zones outlast the loss of every journal', async ({
   page,
 }) => {
   const live = await Live.open(page);
   await live.startOver(ZONES);
   await expect(zones(page)).toHaveText('Zones: West (A, D), Central (B, E), East (C, F)', SLOW);
   await expect(status(page)).toHaveText('Healthy', SLOW);
-  await request(
-    live,
-    KEYS.map((key) => ({ put: { key, value: key } })),
-  );
-  const copies = async (names: string) => {
-    const { nodes } = await live.state();
-    return [...names].flatMap((name) => Object.keys(nodes[name]?.keys ?? {})).length;
-  };
-  await expect.poll(() => copies('ABCDEF'), SLOW).toBe(3 * KEYS.length);
-
-  await erase(page, 'CF');
-  expect(
-    await request(
-      live,
-      KEYS.map((key) => ({ get: { key } })),
-    ),
-  ).toEqual(KEYS.map((key) => [key]));
-  await request(
-    live,
-    KEYS.map((key) => ({ put: { key, value: 'again' } })),
-  );
-  await run(
-    page,
-    [...'CF'].map((node) => ({ restart: { node } })),
-  );
-  await expect(status(page)).toHaveText('Recovered', SLOW);
-  expect(await copies('CF')).toBe(KEYS.length);
-});
-
-test('new nodes get the smallest zone, and zones outlast the loss of every journal', async ({
-  page,
-}) => {
-  const live = await Live.open(page);
-  await live.startOver(ZONES);
-  await expect(zones(page)).toBeVisible(SLOW);
+  await request(live, [{ put: { key: 'k', value: 'milk' } }]);
+  expect(await request(live, [{ get: { key: 'k' } }])).toEqual([['milk']]);
   await page.getByRole('button', { name: 'Add a worker' }).click();
   await expect(zones(page)).toContainText('West (A, D, G)', SLOW);
   await page.getByText('More…').click();

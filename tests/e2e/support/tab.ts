@@ -28,7 +28,7 @@ export class Tab {
 
   constructor(page: Page) {
     this.page = page;
-    this.result = page.getByRole('form', { name: 'Request form' }).locator('[data-announce]');
+    this.result = page.getByRole('form', { name: 'Request form' }).locator('.result');
   }
 
   static async open(context: BrowserContext, address: string): Promise<Tab> {

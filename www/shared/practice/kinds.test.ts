@@ -10,7 +10,9 @@ import type { Figure, Interval, Line, Question } from './question.ts';
 import { runTo } from './run.ts';
 import { range } from './words.ts';
 
-const SEEDS = 1000;
+const SEEDS = process.env.ALL_SEEDS ? 1000 : 200;
+/** How far a share may exceed its chance: 0.05 for 1,000 questions. */
+const MARGIN = Math.sqrt(2.5 / SEEDS);
 
 const figureOf = <T extends Figure['type']>({ figure }: Question) =>
   figure as Extract<Figure, { type: T }>;
@@ -110,18 +112,18 @@ function bestGuess(answers: string[]): number {
   return Math.max(...counts.values()) / answers.length;
 }
 
-/** Progress files store only seeds, so these never change. */
-const RELEASED: Record<string, string> = {
-  replicas: '64cdad41f15f',
-  'virtual-nodes': '3789175ddf6f',
-  join: 'dc4f7179b92c',
-  quorum: '1b11d7a77879',
-  hints: 'ffd8e7898ac8',
-  'compare-clocks': '877be00f8227',
-  'merge-clocks': 'dca19fd66474',
-  siblings: 'e0bfdc97a8e3',
-  merkle: '19bf4616053a',
-  linearizable: '4729c8f91fe0',
+/** Progress files store only seeds, so these digests of 200 and 1,000 questions never change. */
+const RELEASED: Record<string, Record<typeof SEEDS, string>> = {
+  replicas: { 200: '9fef9d282d70', 1000: '64cdad41f15f' },
+  'virtual-nodes': { 200: 'fe870d003219', 1000: '3789175ddf6f' },
+  join: { 200: '602492049207', 1000: 'dc4f7179b92c' },
+  quorum: { 200: '5b757ec54528', 1000: '1b11d7a77879' },
+  hints: { 200: '97e790591464', 1000: 'ffd8e7898ac8' },
+  'compare-clocks': { 200: '5538165041ce', 1000: '877be00f8227' },
+  'merge-clocks': { 200: '5b7c875a821a', 1000: 'dca19fd66474' },
+  siblings: { 200: 'f8809f148c85', 1000: 'e0bfdc97a8e3' },
+  merkle: { 200: '1c05e281c5b4', 1000: '19bf4616053a' },
+  linearizable: { 200: 'bab0586d585f', 1000: '4729c8f91fe0' },
 };
 
 describe.each(KINDS.map(({ id }) => id))('%s', { timeout: 0 }, (kind) => {
@@ -159,11 +161,11 @@ describe.each(KINDS.map(({ id }) => id))('%s', { timeout: 0 }, (kind) => {
     const byPlace = questions().map((one) => one.parts.map(places).join(' '));
     const isSingle = parts.length === 1 && parts[0]?.type === 'one';
     const chance = isSingle ? 1 / (parts[0]?.choices.length ?? 1) : 0.2;
-    expect(Math.max(bestGuess(byValue), bestGuess(byPlace))).toBeLessThan(chance + 0.05);
+    expect(Math.max(bestGuess(byValue), bestGuess(byPlace))).toBeLessThan(chance + MARGIN);
     for (const [i, { type, choices }] of parts.entries()) {
       if (type !== 'one') continue;
       const chosen = questions().map((one) => places(one.parts[i] as (typeof parts)[number]));
-      expect(bestGuess(chosen)).toBeLessThan(1 / choices.length + 0.05);
+      expect(bestGuess(chosen)).toBeLessThan(1 / choices.length + MARGIN);
     }
   });
 
@@ -180,7 +182,7 @@ describe.each(KINDS.map(({ id }) => id))('%s', { timeout: 0 }, (kind) => {
       return [figure, parts.map(({ choices, answer }) => [choices, answer]), config, decisive];
     });
     const digest = createHash('sha256').update(JSON.stringify(content)).digest('hex');
-    expect(digest.slice(0, 12)).toBe(RELEASED[kind]);
+    expect(digest.slice(0, 12)).toBe(RELEASED[kind]?.[SEEDS]);
   });
 });
 

@@ -189,7 +189,7 @@ test('a pause does not use up slow motion, which tells of the noticing and then 
   ]);
 });
 
-test.each([0, 1, 2, 3, 4, 5])(
+test.each([...Array(process.env.ALL_SEEDS ? 6 : 2).keys()])(
   'seed %i: the envelopes are the logged deliveries, with a second fault and a rewind',
   async (seed) => {
     const rng = new Rng(`${seed}`);

@@ -7,6 +7,7 @@ import { upTo } from './parts';
 import { show, trial } from './test-support';
 
 const SLOW = { timeout: 120_000 };
+const EXCHANGES_MAX = process.env.ALL_SEEDS ? 8 : 4;
 
 test('an exchange gives both nodes what either knew, and the third nothing', SLOW, async () => {
   const check = async (pairs: Pair[]) => {
@@ -18,7 +19,7 @@ test('an exchange gives both nodes what either knew, and the third nothing', SLO
     );
     const { tables } = await runExchanges(trial, pairs);
     expect(tables.map(({ after }) => after.join(''))).toEqual(members);
-    if (pairs.length === 8 || new Set(members).size === 1) return;
+    if (pairs.length === EXCHANGES_MAX || new Set(members).size === 1) return;
     for (const pair of PAIRS) await check([...pairs, pair]);
   };
   await check([]);
@@ -75,7 +76,7 @@ test(
     };
     await fc.assert(fc.asyncProperty(fc.array(faults, { maxLength: 8 }), faults, check), {
       seed: 1,
-      numRuns: 50,
+      numRuns: process.env.ALL_SEEDS ? 50 : 15,
     });
   },
 );

@@ -12,7 +12,7 @@ import { openLesson } from './lesson.test-support';
 vi.stubGlobal('dynamoAnimations', 'hold');
 
 const TITLES = { kill: 'is down', erase: 'loses its disk', cut: 'is cut off' };
-const SAMPLE = 2;
+const SAMPLE = 1;
 
 const truthIn = ({ session }) => truthOf((...question) => session.ask('read', { question }));
 

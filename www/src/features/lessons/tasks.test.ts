@@ -4,6 +4,7 @@
  */
 
 import { expect, onTestFinished, test } from 'vitest';
+import { Rng } from '../../../shared/rng';
 import { LESSONS } from '../../state/content/lessons';
 import { click, type Move, movesOf, TaskReader } from './task-reader.test-support';
 
@@ -81,6 +82,8 @@ const TASKS: Record<number, [clicks: string, solution: string, isRight: Judge]> 
 };
 
 const DEPTH = 2;
+/** These two tasks take longer than all others together, so CI tries only this many sequences. */
+const SAMPLES: Record<number, number> = process.env.ALL_SEEDS ? {} : { 12: 30, 14: 100 };
 const RESTART = /restart (the )?step/i;
 
 function* sequences(moves: readonly Move[], length: number): Generator<Move[]> {
@@ -142,15 +145,16 @@ test.each(TASKED)('the task of lesson $number cannot mislead', { timeout: 0 }, a
 
   await reader.attempt(solution);
   expect([reader.isSolved, isRight(reader)], reader.message).toEqual([true, true]);
-  for (const tried of sequences(moves, DEPTH)) await judge(tried);
-  for (const tried of sequences(
-    moves.filter(({ isDefault }) => isDefault),
-    3,
-  ))
-    await judge(tried);
-  // The solution with one more move anywhere in it.
-  for (const [i] of solution.entries()) {
-    for (const move of moves) await judge(solution.toSpliced(i, 0, move));
-  }
+  const defaults = moves.filter(({ isDefault }) => isDefault);
+  const all = [
+    ...sequences(moves, DEPTH),
+    ...sequences(defaults, 3),
+    // The solution with one more move anywhere in it.
+    ...solution.flatMap((_, i) => moves.map((move) => solution.toSpliced(i, 0, move))),
+  ];
+  const sample = new Set(
+    new Rng(`${lesson.number}`).shuffled(all).slice(0, SAMPLES[lesson.number]),
+  );
+  for (const tried of all) if (sample.has(tried)) await judge(tried);
   expect(faults).toEqual([]);
 });
