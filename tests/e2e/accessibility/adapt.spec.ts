@@ -121,7 +121,7 @@ test.describe('without motion', { tag: '@emulated' }, () => {
   });
 });
 
-test('in forced colours bodies are Canvas with an edge of CanvasText, on the canvas too', {
+test('in forced colours a running node is filled with CanvasText, and the canvas has no hue', {
   tag: '@emulated',
 }, async ({ page }) => {
   await page.emulateMedia({ forcedColors: 'active' });
@@ -147,9 +147,9 @@ test('in forced colours bodies are Canvas with an edge of CanvasText, on the can
     probe.remove();
     return found;
   });
-  expect(colours.fill).toBe(colours.canvas);
+  expect(colours.fill).toBe(colours.text);
   expect(colours.stroke).toBe(colours.text);
-  expect(colours.letter).toBe(colours.text);
+  expect(colours.letter).toBe(colours.canvas);
   // Gossip is drawn by now; every pixel of it is between the two colours, none has a hue.
   await untilDrawn(page);
   expect((await drawn(page)).coloured).toBe(0);

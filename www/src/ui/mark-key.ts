@@ -8,6 +8,8 @@ import { MARKS, type Mark, markIcon } from './marks';
 
 export interface KeyEntry {
   marks: [Mark, ...Mark[]];
+  /** Drawn instead of the marks, if these look different from one ring to another. */
+  icons?: TemplateResult[];
   count?: number;
   /** By default, the name of the first mark. */
   text?: string;
@@ -17,8 +19,14 @@ export interface KeyEntry {
 /** A drawing that needs more entries shows too much. */
 export const ENTRIES_MAX = 5;
 
-function entry({ marks, count, text = MARKS[marks[0]].name, action }: KeyEntry): TemplateResult {
-  const content = html`${guard(marks, () => marks.map(markIcon))}
+function entry({
+  marks,
+  icons,
+  count,
+  text = MARKS[marks[0]].name,
+  action,
+}: KeyEntry): TemplateResult {
+  const content = html`${icons ?? guard(marks, () => marks.map(markIcon))}
     ${count === undefined ? nothing : html`<b translate="no">${figure(count)}</b>`} <span>${text}</span>`;
   return html`<li data-entry=${marks[0]}>${
     action ? html`<button title=${action.title} @click=${action.act}>${content}</button>` : content

@@ -18,7 +18,7 @@ import {
   shifted,
 } from '../../ui/ring/geometry';
 import { drawKnowledge } from '../../ui/ring/gossip';
-import { drawDot, drawNode } from '../../ui/ring/nodes';
+import { drawDot, drawNode, outlineOf } from '../../ui/ring/nodes';
 import { drawSplit, halvesOf, splitGeometry } from '../../ui/ring/two-rings';
 import { type Frame, type Hearing, isAboutMembers, isAboutSilence, type NodeFrame } from './frame';
 import { SECOND_MS } from './sequence';
@@ -190,7 +190,7 @@ export function drawFrame(layout: Layout, frame: Frame, tabStop: string): SVGTem
     });
     return [
       isSubject && !absence
-        ? svg`<circle class="in-focus" cx=${x} cy=${y} r=${own.disc + margin} />`
+        ? svg`<path class="in-focus" transform="translate(${x} ${y})" d=${outlineOf(own, index, margin)} />`
         : nothing,
       disc,
       state && !textPx && !isSubject

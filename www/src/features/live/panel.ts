@@ -14,6 +14,7 @@ import { panel } from '../../ui/health-panel';
 import { headline, reason } from '../../ui/health-words';
 import { KEY_FORM_TITLE, KeyForm } from '../../ui/key-form';
 import { modelSentence } from '../../ui/outcomes-words';
+import { tintsOf } from '../../ui/ring/turns';
 import { tintOf } from '../../ui/tint';
 import { countdowns, FAULT_TIME } from './countdowns';
 import { liveKeyRing } from './key-ring';
@@ -97,7 +98,7 @@ export class Panel {
   }
 
   #tag(member: Member): TemplateResult {
-    const tint = tintOf(this.ring.members.indexOf(member), this.ring.run.snap?.live?.tints);
+    const tint = tintOf(this.ring.members.indexOf(member), tintsOf(this.ring.run.snap));
     return html`<span translate="no" class="node-tag ${tint}">${member.name}</span> `;
   }
 

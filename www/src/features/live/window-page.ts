@@ -6,7 +6,7 @@ import { WindowNodes } from '../../live/hosting/window-nodes';
 import { count } from '../../state/text';
 import { adopt } from '../../ui/adopt';
 import { markIcon } from '../../ui/marks';
-import { tintClass, tintOfZone } from '../../ui/tint';
+import { shapeClass, tintClass, tintOfZone } from '../../ui/tint';
 import styles from './live.css?inline';
 import { transportTable } from './transport-table';
 
@@ -55,7 +55,7 @@ export class WindowPage {
     const item = (name: string) => {
       const { node, killed } = members.find((one) => one.name === name)?.observed?.report ?? {};
       const stored = node && `${count(node.keys, 'key')}, ${count(node.hints, 'hint')}`;
-      return html`<li><b translate="no" class=${node ? tintClass(tint) : 'down-disc'}>${name}${node ? '' : markIcon('down')}</b>
+      return html`<li><b translate="no" class=${node ? tintClass(tint) : `down-disc${shapeClass(tint)}`}>${name}${node ? '' : markIcon('down')}</b>
         ${stored ?? (killed ? 'killed' : 'starting')}</li>`;
     };
     const idle =

@@ -9,7 +9,7 @@ import { drawMark } from '../../ui/marks';
 import { lookOf } from '../../ui/names';
 import { marksOf } from '../../ui/ring/marks';
 import { tintsOf } from '../../ui/ring/turns';
-import { tintOf } from '../../ui/tint';
+import { discPath, tintOf } from '../../ui/tint';
 
 /** Returns the lowest row for each position in which it is `gap` away from the earlier ones. */
 export function rowsOf(xs: readonly number[], gap: number): number[] {
@@ -62,8 +62,8 @@ export function cartLine(
     return svg`${range(tokens[i - 1]?.x ?? 0, x, tint)}
       <g class="line-node ${tint}" ?data-down=${isDown} transform="translate(${x} ${y})">
         <path d="M0 ${-y - 5}V0" />
-        ${isReplica ? svg`<circle class="line-chosen" r=${disc + 3} />` : nothing}
-        <circle r=${disc} /><text class="line-name" y="5">${node.slice(0, 2)}</text>
+        ${isReplica ? svg`<path class="line-chosen" d=${discPath(disc + 3, tints?.[index])} />` : nothing}
+        <path class="line-disc" d=${discPath(disc, tints?.[index])} /><text class="line-name" y="5">${node.slice(0, 2)}</text>
         <text y=${disc + 18}>${position}</text>
         ${isDown ? svg`<text y=${disc + 32}>down</text>` : nothing}</g>`;
   });

@@ -129,7 +129,8 @@ export class Stage extends RingFigure implements View {
     if (this.isOverview) {
       const { spotlight } = ui;
       const usual = this.shop?.showsRecovery || geometry.split ? ALL_KINDS : ROUTINE;
-      const hidden = spotlight || rate < SLOW_RATE ? [LOST_KIND, ...BACKGROUND] : usual;
+      const unwanted = spotlight || rate < SLOW_RATE ? [LOST_KIND, ...BACKGROUND] : usual;
+      const hidden = this.shop?.isKeyFull && !spotlight ? ALL_KINDS : unwanted;
       return { rate, playing, acted: false, hidden, onlyOp: spotlight?.op };
     }
     return {

@@ -13,7 +13,7 @@ import { drawGlyph } from '../../ui/glyph-svg';
 import { glyphOf } from '../../ui/glyphs';
 import { lookOf } from '../../ui/names';
 import { type Geometry, measure } from '../../ui/ring/geometry';
-import { nodeBody } from '../../ui/ring/nodes';
+import { nodeBody, nodeOutlines } from '../../ui/ring/nodes';
 import { tintsOf } from '../../ui/ring/turns';
 import { Roving } from '../../ui/roving';
 import { textScale } from '../../ui/text-scale';
@@ -241,7 +241,7 @@ class SequenceView implements View {
       phone: plan.phone,
       textScale: textScale(),
     };
-    const g: Geometry = { ...measure(box, 1, 1), disc };
+    const g: Geometry = { ...measure(box, 1, 1), disc, tints: tintsOf(app.run.snap) };
     const thing = `node-${node}`;
     const selected = app.ui.selection.tab === 'node' && app.ui.selection.node === node;
     const body = nodeBody(g, {
@@ -258,13 +258,11 @@ class SequenceView implements View {
       hit: 22,
     });
     return svg`${drawLifeline(plan, x, conditions, words)}
-      <g class="node ${look} ${tintOf(node, tintsOf(app.run.snap))} ${selected ? 'sel' : ''}"
+      <g class="node ${look} ${tintOf(node, g.tints)} ${selected ? 'sel' : ''}"
         role="button" data-thing=${thing}
         tabindex=${this.#roving.index(thing, isFirst)} aria-label=${label}
         aria-pressed=${selected} transform="translate(${x} 27)">
-        <circle class="hit" r="22" />${body}
-        <circle class="chosen" r=${disc + 4} fill="none" />
-        <circle class="focus1" r=${disc + 4} /><circle class="focus2" r=${disc + 7} /></g>`;
+        <circle class="hit" r="22" />${body}${nodeOutlines(g, node)}</g>`;
   }
 
   #hadLeft(node: number, at_ms: number): boolean {

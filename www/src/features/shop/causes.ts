@@ -10,7 +10,7 @@ import type { Offer } from '../../ui/health-panel';
 import { markIcon } from '../../ui/marks';
 import { modelSentence } from '../../ui/outcomes-words';
 import type { Card, ShopRing, ShopSituation, ShopWidgets } from '../../ui/shop-ring';
-import { tintOf } from '../../ui/tint';
+import { shapeClass, tintOf } from '../../ui/tint';
 
 /** The page's own parts of "More actions". */
 export type Tools = Pick<ShopWidgets, 'tools' | 'checks' | 'closeToolForm'>;
@@ -48,16 +48,14 @@ function card(ring: ShopRing, situation: ShopSituation, zone: Card): TemplateRes
   const isSplit = sides.filter((side) => side.some((node) => members.has(node))).length > 1;
   const trouble =
     absence || (up === 0 && 'down') || (isCutOff && 'cut off') || (isSplit && 'split') || '';
-  const tint = (node: string) =>
-    tintOf(
-      situation.ring.nodes.findIndex((one) => one.name === node),
-      situation.tints,
-    );
+  const indexOf = (node: string) => situation.ring.nodes.findIndex((one) => one.name === node);
+  const tint = (node: string) => tintOf(indexOf(node), situation.tints);
+  const downDisc = (node: string) => `down-disc${shapeClass(situation.tints?.[indexOf(node)])}`;
   // Nobody knows whether a real node that does not respond is down.
   const { silent = [], closed = [] } = situation.live ?? {};
   const isSilent = (node: string) => silent.includes(node) && !closed.includes(node);
   const disc = (node: string) =>
-    html`<span translate="no" class="zone-node ${down.has(node) ? 'down-disc' : tint(node)}">${node}${down.has(node) ? markIcon(isSilent(node) ? 'suspected' : 'down') : nothing}</span> `;
+    html`<span translate="no" class="zone-node ${down.has(node) ? downDisc(node) : tint(node)}">${node}${down.has(node) ? markIcon(isSilent(node) ? 'suspected' : 'down') : nothing}</span> `;
   // The nodes of a host share no tint.
   const dot = situation.zones?.length
     ? html`<i class="zone-dot ${tint(nodes[0] ?? '')}"></i>`

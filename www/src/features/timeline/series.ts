@@ -13,13 +13,16 @@ const WIDTH = 1000;
 /** A single failure or key stays visible beside hundreds. */
 const LEAST = 0.12;
 
+/** Failures join into a block, and inconsistent reads are thin, so that neither needs its colour. */
+const FILLS: Record<string, number> = { [colourOf('failed')]: 1.02, [colourOf('stale')]: 0.36 };
+
 interface Lane {
   /** The class of each part of a bar, from the bottom up. */
   looks: readonly string[];
   partsOf(sample: HealthSample): number[];
   /** The count that fills the lane. A taller bar is scaled down. */
   most: number;
-  /** The width of a bar, relative to its interval. */
+  /** The width of a bar, relative to its interval, unless its look has one of its own. */
   fill: number;
   /** The height of the smallest part. */
   least?: number;
@@ -30,7 +33,7 @@ interface Lane {
 function draw(series: HealthSeries, { from, span }: TimeWindow, lane: Lane): TemplateResult {
   const width = (series.width_ms / span) * WIDTH;
   const left = ((series.from_ms - from) / span) * WIDTH;
-  const across = (width * lane.fill).toFixed(1);
+  const fills = lane.looks.map((look) => FILLS[look] ?? lane.fill);
   const paths = lane.looks.map(() => '');
   for (const [i, sample] of series.samples.entries()) {
     const heights = lane
@@ -42,7 +45,10 @@ function draw(series: HealthSeries, { from, span }: TimeWindow, lane: Lane): Tem
     );
     let bottom = 1;
     for (const [part, height] of heights.entries()) {
-      const [x, up] = [(left + i * width).toFixed(1), (height / full).toFixed(3)];
+      const fill = fills[part] ?? lane.fill;
+      const x = (left + (i + (lane.fill - fill) / 2) * width).toFixed(1);
+      const across = (width * fill).toFixed(1);
+      const up = (height / full).toFixed(3);
       if (height) paths[part] += `M${x} ${bottom.toFixed(3)}h${across}v-${up}h-${across}z`;
       bottom -= height / full;
     }

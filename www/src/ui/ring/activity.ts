@@ -1,7 +1,7 @@
 /** Draws a request's path and its quorum. */
 
 import { type SVGTemplateResult, svg } from 'lit';
-import { tintOf } from '../tint';
+import { discPath, tintOf } from '../tint';
 import {
   type Curve,
   centreOf,
@@ -17,10 +17,18 @@ import {
 import { nearestIn } from './placement';
 import type { Box } from './words';
 
+const TIP = 'M2 0L-9 -5V5Z';
+/** Kinds of arrow differ in their tips or their dashes, and not only in colour. */
+const TIPS: Record<string, string> = {
+  blocked: 'M-7 -4L1 4M-7 4L1 -4',
+  transfer: `${TIP}M-6 0L-17 -5V5Z`,
+  'to-client': 'M-8 -5L0 0L-8 5',
+};
+
 export function drawArrow({ a, c, b }: Curve, look: string, scale: number): SVGTemplateResult {
   const degrees = (Math.atan2(b.y - c.y, b.x - c.x) * 180) / Math.PI;
   return svg`<g class="arrow ${look}"><path class="shaft" d="M${pt(a)}Q${pt(c)} ${pt(b)}" />
-    <path class="tip" d="M2 0L-9 -5V5Z"
+    <path class="tip" d=${TIPS[look] ?? TIP}
       transform="translate(${pt(b)}) rotate(${degrees}) scale(${scale})" /></g>`;
 }
 
@@ -122,9 +130,13 @@ export function drawQuorum(
     const reply = replies[i];
     const text = reply && (reply.name.length > 2 ? '✓' : reply.name);
     const tint = reply && reply.node >= 0 ? tintOf(reply.node, tints) : 'departed';
+    const zoneTint = Math.min(0, tints?.[reply?.node ?? -1] ?? 0);
+    const box = zoneTint
+      ? svg`<path d=${discPath(side / 2, zoneTint)} />`
+      : svg`<rect x=${-side / 2} y=${-side / 2} width=${side} height=${side} rx=${side / 4} />`;
     return svg`<g class="slot ${reply ? `filled ${tint}` : ''}"
         transform="translate(${(i - (need - 1) / 2) * pitch} ${side / 2 + 2})">
-      <rect x=${-side / 2} y=${-side / 2} width=${side} height=${side} rx=${side / 4} />
+      ${box}
       <text translate="no" y=${side * 0.2} .style=${`font-size:${side * 0.56}px`}>${text}</text></g>`;
   });
   return svg`<g class="centre" role="img"

@@ -123,7 +123,9 @@ export class RingFigure {
       taken: this.taken,
       centre: this.#centre,
     };
-    this.#painter.draw(real, frame, { ...scene, ...this.sceneChanges(real, scene, snap) });
+    Object.assign(scene, this.sceneChanges(real, scene, snap));
+    this.shop?.nameMessages(real, scene);
+    this.#painter.draw(real, frame, scene);
   }
 
   /** Moves the flights of a recovery. */

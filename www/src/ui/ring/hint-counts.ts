@@ -1,6 +1,6 @@
 /** Draws an envelope with a count on the inner side of each node that stores hints. */
 
-import { type SVGTemplateResult, svg } from 'lit';
+import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { HintGroup } from '../../engine/types';
 import { drawMark, type Mark } from '../marks';
 import {
@@ -20,19 +20,33 @@ export interface HintCount extends Point, Size {
   count: number;
   /** Where room is short, there is only an envelope, and the key has the total. */
   hasFigure: boolean;
+  /** Follows the count, as in "2 for E". */
+  suffix: string;
 }
 
 const fontSize = (g: Geometry): number => Math.max(11, Math.min(24, g.disc * 0.6));
 
-export function placeHints(g: Geometry, groups: readonly Omit<HintGroup, 'target'>[]): HintCount[] {
+/** With `nameOf`, an envelope also names the node that all its hints are for, if there is room. */
+export function placeHints(
+  g: Geometry,
+  groups: readonly (Omit<HintGroup, 'target'> & Partial<HintGroup>)[],
+  nameOf?: (node: number) => string,
+): HintCount[] {
   const counts = new Map<number, number>();
   for (const { holder, count } of groups) counts.set(holder, (counts.get(holder) ?? 0) + count);
   const size = fontSize(g);
-  const hasRoom = !isNarrow(g) && (2 * Math.PI * g.orbit) / g.nodes > 4.5 * size;
+  const room = isNarrow(g) ? 0 : (2 * Math.PI * g.orbit) / g.nodes / size;
+  const suffixOf = (holder: number) => {
+    const [{ target } = {}, another] = groups.filter((it) => it.holder === holder);
+    const name = target === undefined || another ? '' : nameOf?.(target);
+    return name && name.length <= 2 && room > 5.5 + name.length ? ` for ${name}` : '';
+  };
   return [...(g.dots ? [] : counts)].map(([holder, count]) => {
     const isIsolated = holder === g.isolated?.node;
-    const hasFigure = hasRoom && !isIsolated;
-    const width = size * (hasFigure ? 2.1 + 0.64 * String(count).length : 1.3);
+    const hasFigure = room > 4.5 && !isIsolated;
+    const suffix = hasFigure ? suffixOf(holder) : '';
+    const width =
+      size * (hasFigure ? 2.1 + 0.64 * String(count).length + 0.5 * suffix.length : 1.3);
     const height = size * (hasFigure ? 1.6 : 1);
     const way = polar(nodeTurn(g, holder), 1);
     const inset = g.disc + 3 + (Math.abs(way.x) * width + Math.abs(way.y) * height) / 2;
@@ -45,6 +59,7 @@ export function placeHints(g: Geometry, groups: readonly Omit<HintGroup, 'target
       holder,
       count,
       hasFigure,
+      suffix,
     };
   });
 }
@@ -53,19 +68,25 @@ export function placeHints(g: Geometry, groups: readonly Omit<HintGroup, 'target
 export function drawPlate(
   g: Geometry,
   mark: Mark,
-  { width, height, count, hasFigure }: HintCount,
+  { width, height, count, hasFigure, suffix }: HintCount,
 ): SVGTemplateResult {
   const size = fontSize(g);
   if (!hasFigure) return drawMark(mark, undefined, width);
   return svg`<rect x=${-width / 2} y=${-height / 2} width=${width} height=${height} rx=${size * 0.4} />
     ${drawMark(mark, { x: size * 0.9 - width / 2, y: 0 }, size)}
-    <text translate="no" x=${size * 0.68} y=${size * 0.36} .style=${`font-size:${size}px`}>${count}</text>`;
+    <text translate="no" x=${size * 0.68} y=${size * 0.36} .style=${`font-size:${size}px`}>${count}${suffix}</text>`;
+}
+
+/** Draws the pin that attaches an envelope to its holder. */
+function drawPin(g: Geometry, hint: HintCount): SVGTemplateResult | typeof nothing {
+  if (!hint.hasFigure) return nothing;
+  const from = polar(nodeTurn(g, hint.holder), g.orbit - g.disc * 0.8);
+  return svg`<path class="hint-pin" d="M${pt(from)}L${pt(hint)}" />`;
 }
 
 export const drawHints = (g: Geometry, hints: readonly HintCount[]): SVGTemplateResult[] =>
   hints.map(
-    (
-      hint,
-    ) => svg`<g class="hints" aria-hidden="true" data-holder=${hint.holder} transform="translate(${pt(hint)})"
+    (hint) => svg`${drawPin(g, hint)}
+      <g class="hints" aria-hidden="true" data-holder=${hint.holder} transform="translate(${pt(hint)})"
       >${drawPlate(g, 'hint', hint)}</g>`,
   );

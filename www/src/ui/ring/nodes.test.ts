@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { tintOfZone } from '../tint';
+import { discPath, tintOfZone } from '../tint';
 import { measure } from './geometry';
 import { drawDot, type NodeDrawing } from './nodes';
 
@@ -11,6 +11,13 @@ function drawn(tints?: number[]): string {
 test('a dot has the tint of its data centre, but none of its own', () => {
   expect(drawn([tintOfZone(0), tintOfZone(1)])).toContain('tint-zone-2');
   for (const tints of [undefined, [1, 0]]) expect(drawn(tints)).not.toContain('tint-');
+});
+
+test('a dot has the shape of its data centre, and otherwise is round', () => {
+  const { disc } = measure({ width: 700, height: 620, phone: false }, 102, 128);
+  for (const zone of [0, 1, 2])
+    expect(drawn([-1, tintOfZone(zone)])).toContain(discPath(disc, tintOfZone(zone)));
+  expect(drawn([1, 2])).toContain(discPath(disc, tintOfZone(0)));
 });
 
 test('only the dots of a shop or a live ring have an element for their name', () => {

@@ -3,7 +3,7 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { drawBadge, drawMark } from '../marks';
 import type { NodeLook } from '../names';
-import { tintOf } from '../tint';
+import { discPath, tintOf } from '../tint';
 import { type Geometry, nodeAt, nodeTurn, polar, pt } from './geometry';
 
 export interface NodeDrawing {
@@ -37,11 +37,16 @@ function hatch(d: number): SVGTemplateResult[] {
   return lines;
 }
 
-function crashedBody(index: number, d: number): SVGTemplateResult {
+/** Returns the path of a node's disc, or of an outline at a distance from it. */
+export const outlineOf = (g: Geometry, node: number, distance = 0): string =>
+  discPath(g.disc + distance, g.tints?.[node]);
+
+function crashedBody(g: Geometry, index: number): SVGTemplateResult {
+  const d = g.disc;
   const id = `hatch-${index}`;
-  return svg`<clipPath id=${id}><circle r=${d - 1} /></clipPath>
+  return svg`<clipPath id=${id}><path d=${outlineOf(g, index, -1)} /></clipPath>
     <g class="hatch" clip-path="url(#${id})">${hatch(d)}</g>
-    <circle class="disc-edge" r=${d} /><circle class="xback" r=${d * 0.5} />`;
+    <path class="disc-edge" d=${outlineOf(g, index)} /><circle class="xback" r=${d * 0.5} />`;
 }
 
 function badge({ look, diskLost }: NodeDrawing, d: number) {
@@ -119,8 +124,9 @@ export function nodeBody(g: Geometry, node: NodeDrawing): SVGTemplateResult {
   // A tab's name may be a word: it is set as wide as the disc.
   const type = Math.max(11, d * Math.min(0.76 * g.textScale, 1.1, 1.8 / node.name.length));
   // Hatching stands for the data on a stopped disk, so a node without its disk is empty.
-  return svg`<circle class="knock" r=${d + 5} /><circle class="disc ${node.diskLost ? 'erased' : ''}" r=${d} />
-    ${node.look === 'crashed' && !node.diskLost ? crashedBody(node.index, d) : nothing}
+  return svg`<circle class="knock" r=${d + 5} />
+    <path class="disc ${node.diskLost ? 'erased' : ''}" d=${outlineOf(g, node.index)} />
+    ${node.look === 'crashed' && !node.diskLost ? crashedBody(g, node.index) : nothing}
     <text translate="no" class="nl" y=${(type * 0.35).toFixed(1)}
       .style=${`font-size:${type.toFixed(1)}px`}>${node.name}</text>
     ${badge(node, d)}`;
@@ -137,13 +143,13 @@ function dotBody(g: Geometry, node: NodeDrawing): SVGTemplateResult {
       <path class="dotx" d="M${-m * 0.7} ${-m}V${m}M${m * 0.7} ${-m}V${m}" />`;
   }
   if (node.look === 'slow') return svg`<path class="dot" d="M0 ${-d}L${d} ${d}H${-d}Z" />`;
-  return svg`<circle class="dot ${node.diskLost ? 'open' : ''}" r=${d} />`;
+  return svg`<path class="dot ${node.diskLost ? 'open' : ''}" d=${outlineOf(g, node.index)} />`;
 }
 
 /** Rings that only a chosen or focused node shows. */
-const marks = (d: number): SVGTemplateResult => svg`
-    <circle class="chosen" r=${d + 5} fill="none" />
-    <circle class="focus1" r=${d + 5} /><circle class="focus2" r=${d + 8} />`;
+export const nodeOutlines = (g: Geometry, index: number): SVGTemplateResult => svg`
+    <path class="chosen" d=${outlineOf(g, index, 5)} fill="none" />
+    <path class="focus1" d=${outlineOf(g, index, 5)} /><path class="focus2" d=${outlineOf(g, index, 8)} />`;
 
 /** Dots are too many for a tint each. */
 const hasZoneTint = ({ tints }: Geometry, { index }: NodeDrawing): boolean =>
@@ -175,16 +181,15 @@ export function drawDot(g: Geometry, node: NodeDrawing): SVGTemplateResult {
   return svg`<g class=${classes(g, node)} role="button" tabindex=${node.stop ? 0 : -1}
       aria-label=${node.label} aria-pressed=${node.selected} data-node=${node.index}
       transform=${moved(g, node)}><circle class="hit" r=${node.hit} />${dotBody(g, node)}${
-        node.selected || node.stop ? marks(g.disc) : nothing
+        node.selected || node.stop ? nodeOutlines(g, node.index) : nothing
       }${placeBadge(g, node)}${dotName(g, node)}</g>`;
 }
 
 export function drawNode(g: Geometry, node: NodeDrawing): SVGTemplateResult {
-  const d = g.disc;
   return svg`<g class=${classes(g, node)}
       role="button" tabindex=${node.stop ? 0 : -1} aria-label=${node.label}
       aria-pressed=${node.selected} data-node=${node.index} transform=${moved(g, node)}>
     <circle class="hit" r=${node.hit} />
-    ${nodeBody(g, node)} ${marks(d)} ${queueLine(g, node)} ${busyMeter(g, node)}
+    ${nodeBody(g, node)} ${nodeOutlines(g, node.index)} ${queueLine(g, node)} ${busyMeter(g, node)}
   </g>`;
 }

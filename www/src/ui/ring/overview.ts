@@ -8,9 +8,10 @@ import { count } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
 import { drawMark } from '../marks';
 import { drawEdge, drawQuorum, onRingOf } from './activity';
-import { type Geometry, isNarrow, nodeAt, type Point } from './geometry';
+import { type Geometry, isNarrow, nodeAt, pt } from './geometry';
 import { drawHints, placeHints } from './hint-counts';
 import type { LargeNumber } from './large-number';
+import { outlineOf } from './nodes';
 import { drawGain, type Flights } from './recovery';
 import { drawFollowed, drawOutcome } from './requests';
 import type { ShopPicture } from './shop-picture';
@@ -73,6 +74,7 @@ export function drawOverview(
   const hints = placeHints(
     g,
     picture.hints.filter(({ holder, target }) => isHere(holder) && isHere(target)),
+    picture.isRecovering ? nameOf : undefined,
   );
   const gains = recovery?.gains.filter(({ node }) => isHere(node)) ?? [];
   const plates = placeHints(
@@ -107,9 +109,9 @@ export function drawSpotlight(
   const boxes = quorum
     ? drawQuorum({ ...quorum, replies, tints: g.tints }, textSize(g) * 0.85)
     : nothing;
-  const outline = ({ x, y }: Point) =>
-    svg`<circle class="in-focus" cx=${x} cy=${y} r=${g.disc + 5} />`;
+  const outline = (node: number) =>
+    svg`<path class="in-focus" transform="translate(${pt(nodeAt(g, node))})" d=${outlineOf(g, node, 5)} />`;
   return svg`<g class="overview spotlight">${edges.map(({ from, to, look }) => drawEdge(g, from, to, look))}
-    ${marked.map((node) => outline(nodeAt(g, node)))}
+    ${marked.map(outline)}
     ${onRingOf(g, quorum?.nodes[0] ?? edges[0]?.from ?? marked[0] ?? 0, boxes)}</g>`;
 }

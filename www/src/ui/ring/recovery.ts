@@ -9,6 +9,7 @@ import { tintOf } from '../tint';
 import { drawArrow } from './activity';
 import { arc, type Curve, type Geometry, nodeAt, type Point, pt, split } from './geometry';
 import { drawPlate, type HintCount } from './hint-counts';
+import { outlineOf } from './nodes';
 import { covers, type Obstacles, route } from './routes';
 
 const LOOKS: Record<RecoveryWork, { mark: Mark; arrow: string }> = {
@@ -133,11 +134,10 @@ export function drawRanges(g: Geometry, ranges: RecoveryScene['ranges']): SVGTem
 /** Draws a node as a vessel that its colour fills from below. */
 function drawLevel(g: Geometry, node: number, share: number, name: string): SVGTemplateResult {
   const r = g.disc;
-  const y = r * (1 - 2 * Math.min(0.999, share));
-  const x = Math.sqrt(r * r - y * y);
+  const outline = outlineOf(g, node);
   const size = Math.max(11, r * Math.min(0.76, 1.8 / name.length));
   return svg`<g class="level ${share > 0.5 ? 'is-high' : ''} ${tintOf(node, g.tints)}" transform="translate(${pt(nodeAt(g, node))})">
-    <circle r=${r} /><path d="M${-x} ${y}A${r} ${r} 0 ${Number(y < 0)} 0 ${x} ${y}Z" />
+    <path class="vessel" d=${outline} /><path d=${outline} .style=${`clip-path:inset(${100 - 100 * share}% 0 0)`} />
     <text translate="no" y=${size * 0.35} .style=${`font-size:${size}px`}>${name}</text></g>`;
 }
 

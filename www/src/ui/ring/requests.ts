@@ -10,6 +10,8 @@ import { type Obstacles, route } from './routes';
 
 /** A dash and its gap. */
 const DASH_PX = 14;
+/** The pattern that fills that length. */
+const DASHES = { request: '', hinted: '9 5 ', blocked: '3 4 3 4 ' };
 
 export interface Leg {
   to: number;
@@ -39,12 +41,12 @@ export function drawOutcome(g: Geometry, { node, outcome }: SampledRequest): SVG
 }
 
 /** Returns the style by which an arrow grows: its dashes, and then a gap as long as the arrow. */
-function growth({ a, c, b }: Curve, isDashed: boolean): string {
+function growth({ a, c, b }: Curve, look: Leg['look']): string {
   const dashes = Math.ceil(
     (Math.hypot(c.x - a.x, c.y - a.y) + Math.hypot(b.x - c.x, b.y - c.y)) / DASH_PX,
   );
   const length = dashes * DASH_PX;
-  const pattern = isDashed ? `${'9 5 '.repeat(dashes)}0` : length;
+  const pattern = DASHES[look] ? `${DASHES[look].repeat(dashes)}0` : length;
   return `--length:${length}px;--dashes:${pattern} ${length}`;
 }
 
@@ -55,7 +57,7 @@ export function drawFollowed(
 ): SVGTemplateResult {
   const arrows = legsOf(request).map(({ to, look }) => {
     const curve = route(g, obstacles, request.node, { node: to, isHint: look === 'hinted' });
-    return svg`<g .style=${growth(curve, look !== 'request')}>${drawArrow(curve, look, g.k * 1.1)}</g>`;
+    return svg`<g .style=${growth(curve, look)}>${drawArrow(curve, look, g.k * 1.1)}</g>`;
   });
   return svg`<g class="followed" aria-hidden="true">${arrows}${drawOutcome(g, request)}</g>`;
 }

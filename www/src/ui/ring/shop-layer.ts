@@ -12,9 +12,11 @@ import { drawDotLabels } from './dot-labels';
 import { FollowedRequest } from './followed-request';
 import { clockwise, type Geometry, nodeAt, pt, type Split, shifted } from './geometry';
 import { keyAt } from './key';
+import { MovingMessages } from './moving-messages';
 import { drawOverview, drawSpotlight } from './overview';
 import { boxAround } from './placement';
 import { drawRanges, Flights } from './recovery';
+import type { Scene } from './scene';
 import { drawShopCuts, withIsolated } from './shop-cuts';
 import { type ShopPicture, shopPicture, type Viewing } from './shop-picture';
 import { type SideLayout, shrunk, sideLayout, TITLE_PX } from './side-layout';
@@ -36,6 +38,7 @@ const FULL_KEY_PX = 610;
 export class ShopLayer {
   readonly #follower = new FollowedRequest();
   readonly #flights = new Flights();
+  readonly #messages = new MovingMessages();
   readonly #separation: Separation;
   #sides: Split['sides'] | undefined;
   #drawn: Pick<App['run'], 'snap' | 'epoch'> | undefined;
@@ -90,6 +93,7 @@ export class ShopLayer {
         recovery: ui.recovery?.scene(),
         isWatched: Boolean(ui.recovery?.showing ?? ui.presentersPlayback),
         hasMotion: isMotionWanted(),
+        messages: this.#messages.entry(),
       });
     this.#flights.begin(this.#picture?.recovery);
   }
@@ -97,6 +101,16 @@ export class ShopLayer {
   /** Whether the recovery's flights stand for its messages. */
   get showsRecovery(): boolean {
     return this.#picture?.recovery !== undefined;
+  }
+
+  /** Whether the key has no room to name single messages. */
+  get isKeyFull(): boolean {
+    return this.#picture?.isFull ?? false;
+  }
+
+  /** Has the key name the single messages that a scene draws. */
+  nameMessages(real: number, scene: Scene): void {
+    if (this.#messages.see(real, this.app.run.frame, scene)) this.app.ui.changed();
   }
 
   /** Call it once for each animation frame. */

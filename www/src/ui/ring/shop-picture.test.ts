@@ -1,11 +1,16 @@
 import { expect, test } from 'vitest';
+import { isBackground } from '../../engine/frame';
 import { pausedShop } from '../../state/paused-shop.test-support';
 import type { Config } from '../../state/shop/scenario';
 import { EAST_CUT_OFF, kill, restart, traffic } from '../../state/shop.test-support';
+import { GLYPHS } from '../glyphs';
 import { ENTRIES_MAX } from '../mark-key';
 import { MARKS } from '../marks';
+import { drawArrow } from './activity';
 import { FOLLOWED_MS, FollowedRequest, isStillPossible } from './followed-request';
 import { placeHints } from './hint-counts';
+import { MovingMessages, NAMED_MS } from './moving-messages';
+import { runningEntry } from './shop-key';
 import { shopPicture, type Viewing } from './shop-picture';
 
 async function watchedShop(settings?: Config) {
@@ -30,6 +35,20 @@ test('apart from arrows, no shape has two meanings', () => {
   const shapes = marks.map(({ solid, line, cutout }) => [solid, line, cutout].join());
   const meanings = marks.map(({ meaning }) => meaning);
   expect(shapes.map((shape) => meanings[shapes.indexOf(shape)])).toEqual(meanings);
+});
+
+test('the arrows that can share a picture differ in shape', () => {
+  for (const marks of [
+    ['request', 'hinted', 'dropped', 'copied', 'forwarded', 'staleRead'],
+    ['gossip', 'told', 'dropped'],
+  ] as const) {
+    const shapes = marks.map((mark) => [MARKS[mark].solid, MARKS[mark].line].join());
+    expect(new Set(shapes).size).toBe(marks.length);
+  }
+  const curve = { a: { x: 0, y: 0 }, c: { x: 5, y: 0 }, b: { x: 9, y: 0 } };
+  const solid = ['request', 'blocked', 'transfer', 'to-client'];
+  const drawn = solid.map((look) => drawArrow(curve, look, 1).values.slice(1).join());
+  expect(new Set(drawn).size).toBe(solid.length);
 });
 
 test.each([
@@ -160,4 +179,66 @@ test('an envelope counts all the hints of its holder', async () => {
   const envelopes = placeHints({ nodes: 12, orbit: 200, disc: 20 }, picture().hints);
   expect(envelopes.length).toBeLessThan(picture().hints.length);
   for (const { holder, count } of envelopes) expect(count).toBe(run.frame.nodeHints(holder));
+});
+
+const FLIGHT = { work: 'handoff', from: 6, to: 4, count: 1, from_ms: 0, to_ms: 1 };
+const RECOVERY = {
+  flights: [FLIGHT],
+  gains: [],
+  ranges: [],
+  isBeforeHandoff: true,
+  clock: () => 0,
+};
+
+test('the key of a recovery counts the running nodes, and says who holds a hint', async () => {
+  const { run, play, picture } = await watchedShop();
+  await play(8000, kill('E'));
+  await play(10, restart('E'));
+  const { key, hints, isRecovering } = picture({ recovery: RECOVERY });
+  expect(isRecovering).toBe(true);
+  expect(key.map(({ marks }) => marks[0]).join(' ')).toBe('running whole short hint hinted');
+  expect(key[0]).toMatchObject({ count: 12, text: 'nodes running', icons: { length: 3 } });
+  expect(key[3]?.text).toBe('hints: writes that a badge’s node holds for E');
+  const suffixes = (groups: typeof hints, orbit = 210) =>
+    placeHints({ nodes: 12, orbit, disc: 26 }, groups, (node) => run.nodeName(node)).map(
+      ({ suffix }) => suffix,
+    );
+  expect(new Set(suffixes(hints))).toEqual(new Set([' for E']));
+  expect(new Set(suffixes(hints, 150))).toEqual(new Set(['']));
+  expect(suffixes([4, 5].map((target) => ({ holder: 0, target, count: 1 })))).toEqual(['']);
+});
+
+test('a node that is still down does not count as running', async () => {
+  const { run, play } = await watchedShop();
+  await play(100, kill('E'), kill('K'));
+  await play(10, restart('E'));
+  expect(runningEntry(run).count).toBe(11);
+});
+
+test('the key names the single messages that are drawn, until they have long gone', async () => {
+  const { run, play, picture } = await watchedShop();
+  await play(2000, kill('E'));
+  const moving = new MovingMessages();
+  const scene = { hidden: [...GLYPHS.keys()].filter(isBackground), playing: true };
+  for (let real = 0; real < 200; real++) {
+    await play(5);
+    moving.see(real, run.frame, scene);
+  }
+  const { key } = picture({ messages: moving.entry() });
+  expect(key.length).toBeLessThanOrEqual(ENTRIES_MAX);
+  const { text = '', icons } = key.at(-1) ?? {};
+  expect(text).toMatch(/^put, get, (hint, )?(forward, )?reply$/);
+  expect(icons).toHaveLength(text.split(', ').length);
+  const empty = { messages: 0 };
+  expect(moving.see(250, empty, scene)).toBe(false);
+  expect(moving.see(200 + NAMED_MS, empty, scene)).toBe(true);
+  expect(moving.entry()).toBeUndefined();
+});
+
+test('a key that needs all its entries has no room for single messages', async () => {
+  const { play, picture } = await watchedShop();
+  expect(picture().isFull).toBe(false);
+  await play(8000, ...[...'EFG'].map((node) => kill(node, 'lose')));
+  const { key, isFull } = picture({ messages: { marks: ['message'] } });
+  expect([isFull, key.length]).toEqual([true, ENTRIES_MAX]);
 });

@@ -8,7 +8,7 @@ import { isUnderLoad, shoppersOf } from '../../state/shop/traffic';
 import type { Spotlight } from '../../state/ui-state';
 import { type KeyChoice, stateEntries } from '../key-states';
 import { ENTRIES_MAX, type KeyEntry } from '../mark-key';
-import { MARKS } from '../marks';
+import { MARKS, type Mark } from '../marks';
 import { drawable, type FollowedRequest, isAffected } from './followed-request';
 import type { Split } from './geometry';
 import {
@@ -24,6 +24,7 @@ import {
   loadEntries,
   recoveryEntries,
   requestEntry,
+  runningEntry,
   splitEntries,
   storyEntries,
 } from './shop-key';
@@ -47,6 +48,8 @@ export interface Viewing {
   /** Whether a recovery is slowed or replayed. */
   isWatched?: boolean;
   hasMotion?: boolean;
+  /** Names the single messages that are drawn. */
+  messages?: KeyEntry;
 }
 
 interface Activity {
@@ -61,6 +64,9 @@ export interface ShopPicture extends Omit<Activity, 'entries'> {
   sides?: SideFigures[];
   sideNumbers?: LargeNumber[];
   recovery?: RecoveryScene;
+  isRecovering: boolean;
+  /** Whether the key has no room to name single messages, which are then not drawn. */
+  isFull: boolean;
   hasMotion?: boolean;
   /** Those that are drawn at their holders. */
   hints: readonly HintGroup[];
@@ -88,8 +94,16 @@ function activityOf(
   return { ticks, entries: ticks.length > 0 || isServing ? [entry] : [] };
 }
 
-/** A crossed-out node and an outline can do without their entries. */
-const isNeeded = ({ marks: [mark] }: KeyEntry): boolean => mark !== 'down' && mark !== 'selected';
+/** The marks that can do without their entries, in the order in which a full key omits them. */
+const OPTIONAL: Mark[] = ['down', 'selected', 'hinted', 'running'];
+
+const isNeeded = ({ marks: [mark] }: KeyEntry): boolean => !OPTIONAL.includes(mark);
+
+const shortened = (entries: KeyEntry[]): KeyEntry[] =>
+  OPTIONAL.reduce(
+    (key, mark) => (key.length > ENTRIES_MAX ? key.filter(({ marks }) => marks[0] !== mark) : key),
+    entries,
+  );
 
 /** Takes the hints that are in the air away from their holders. */
 function atHolders(hints: readonly HintGroup[], flights: readonly Flight[]): HintGroup[] {
@@ -124,11 +138,14 @@ const ENTRY_LENGTH = 8;
 /** The key keeps this room for a request's entry, so that it does not change with each request. */
 const REQUEST_ENTRY: KeyEntry = { marks: ['succeeded'], text: 'a write saved with a hint' };
 
+/** Likewise for the single messages of a slowed shop. */
+const MESSAGES_ENTRY: KeyEntry = { marks: ['message'], text: ' '.repeat(45) };
+
 function linesOf(entries: readonly KeyEntry[]): number {
   let lines = 1;
   let used = 0;
-  for (const { marks, text = MARKS[marks[0]].name } of entries) {
-    const length = ENTRY_LENGTH + text.length;
+  for (const { marks, icons = marks, text = MARKS[marks[0]].name } of entries) {
+    const length = ENTRY_LENGTH + 3 * (icons.length - 1) + text.length;
     if (used + length > LINE_LENGTH) {
       lines += 1;
       used = 0;
@@ -139,7 +156,7 @@ function linesOf(entries: readonly KeyEntry[]): number {
 }
 
 export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing): ShopPicture {
-  const { spotlight, hasCards, hasDots, isCompared, hasMotion } = viewing;
+  const { spotlight, hasCards, hasDots, isCompared, hasMotion, messages } = viewing;
   const figures = viewing.sides && sideFigures(run, report, viewing.sides);
   const sides = isCompared ? undefined : figures;
   const recovery = spotlight || hasCards ? undefined : viewing.recovery;
@@ -149,17 +166,26 @@ export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing
   const hints = hasCards || (hasDots && !sides && !recovery) ? [] : report.hints;
   const sideOf = (node: number) => sides?.findIndex(({ nodes }) => nodes.includes(node));
   const areCrossing = hints.every(({ holder, target }) => sideOf(holder) !== sideOf(target));
+  const isRecovering =
+    flights.length > 0 || (recovery !== undefined && report.health.status === 'recovering');
+  const isHandoff = isRecovering && !hasDots && !sides;
+  const others = areCrossing ? 'the other side' : undefined;
   const statesOf = (isBrief: boolean) => [
+    ...(isRecovering && !sides ? [runningEntry(run)] : []),
     ...faultEntries(run, isBrief, sides && splitEntries(run, report, isBrief)),
     ...carts,
     ...(hasDots ? [] : loadEntries(run)),
-    ...hintEntries(run, hints, isBrief, areCrossing ? 'the other side' : undefined),
+    ...hintEntries(run, hints, isBrief, { others, isHandoff }),
     ...(recovery ? recoveryEntries(run, recovery) : []),
   ];
+  // A slowed shop draws single messages instead of sampled requests.
+  const isSlowed = messages && !run.snap?.answers?.requestSample;
+  const reserved = isSlowed ? [MESSAGES_ENTRY] : isRecovering ? [] : [REQUEST_ENTRY];
   const isBrief =
-    viewing.isBrief || spotlight !== null || linesOf([...statesOf(false), REQUEST_ENTRY]) > 2;
+    viewing.isBrief ||
+    spotlight !== null ||
+    linesOf([...shortened(statesOf(false)), ...reserved]) > 2;
   const states = statesOf(isBrief);
-  const isRecovering = flights.length > 0 || (recovery && report.health.status === 'recovering');
   // A ring whose key is full draws no request on top.
   const isStill =
     spotlight || hasCards || isRecovering || states.filter(isNeeded).length >= ENTRIES_MAX;
@@ -167,14 +193,15 @@ export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing
     ? { entries: spotlight ? storyEntries(spotlight) : [] }
     : activityOf(run, report, { ...viewing, isBrief });
   const key = [...states, ...entries];
+  const isFull = (spotlight ? key : key.filter(isNeeded)).length >= ENTRIES_MAX;
   const numbers = figures?.flatMap(({ name, outcomes }) =>
     outcomes ? sideNumber(name, outcomes) : [],
   );
   return {
-    ...{ ...activity, sides, recovery, hasMotion },
+    ...{ ...activity, sides, recovery, isRecovering, isFull, hasMotion },
     hints: hasMotion ? atHolders(hints, flights) : hints,
     number: numberOf(run, report, viewing),
     sideNumbers: isCompared && numbers?.length ? numbers : undefined,
-    key: key.length > ENTRIES_MAX ? key.filter(isNeeded) : key,
+    key: shortened(messages && !isFull ? [...key, messages] : key),
   };
 }
