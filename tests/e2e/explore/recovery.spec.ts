@@ -75,7 +75,7 @@ test('with reduced motion, the holders keep their counts and nothing flies', asy
   await expect(page.locator('.flight')).toHaveCount(0);
   const counts = await page.locator('.hints text').allTextContents();
   await expect(page.locator('[data-entry=hint] b')).toHaveText(
-    `${counts.reduce((sum, it) => sum + Number(it), 0)}`,
+    `${counts.reduce((sum, it) => sum + Number.parseInt(it, 10), 0)}`,
   );
 });
 
