@@ -95,7 +95,7 @@ const DEFINITIONS = {
     name: 'replica copied',
     meaning: 'ink',
     ...ARROW,
-    solid: `${ARROW.solid}m-6 0l-8-4.5v9z`,
+    solid: 'm8.5 0l-7-4.5v9zm-7 0l-7-4.5v9z',
   },
   refill: {
     name: 'refilled',
