@@ -8,7 +8,10 @@ export interface Socket {
   /** Does nothing unless the socket is open. */
   send(data: Uint8Array | string): void;
   close(code: number, reason: string): void;
-  /** The number of bytes that wait to be sent; 0 if the runtime does not report it. */
+  /**
+   * The number of bytes that wait to be sent; 0 if the runtime does not report it. On workerd,
+   * what a stalled device does not read therefore stays in memory until its socket closes.
+   */
   queued(): number;
 }
 

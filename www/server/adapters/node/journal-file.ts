@@ -64,7 +64,10 @@ export class JournalFile implements Journal {
     this.#open = opener;
   }
 
-  /** Calls `onLost` if another program has deleted, replaced or resized the file. */
+  /**
+   * Calls `onLost` if another program has deleted, replaced or resized the file. The check is
+   * synchronous, so a file system that blocks even `stat` blocks the whole process.
+   */
   check(): void {
     if (!this.#file || this.#operations > 0) return;
     const named = statSync(this.#path, { throwIfNoEntry: false });

@@ -26,7 +26,10 @@ export const BLOCKED =
 type Timer = ReturnType<typeof setTimeout>;
 
 export interface Handlers {
-  /** Of a browser's tabs with the same role, only the one that was opened last connects. */
+  /**
+   * Of a browser's tabs with the same role, only the one that was opened last connects. Otherwise
+   * a forgotten tab would take the place of the one in use.
+   */
   role: string;
   /** Returns the first message of each connection. */
   hello(): object;
