@@ -160,12 +160,15 @@ export const MOVED_SECTIONS: Record<string, Record<string, string>> = {
   },
   'practice.html': { 'adding-a-kind': 'practice.html#questions' },
   'protocol.html': {
+    'a-write': 'how-dynamo-works.html#replication',
+    'anti-entropy': 'how-dynamo-works.html#read-repair-and-merkle-trees',
     'a-full-or-failing-disk': 'deviations.html#d24-full-and-failing-disks',
     'flow-control': 'deviations.html#d34-flow-control',
     'load-shedding': 'deviations.html#d37-load-shedding',
   },
   'publishing.html': { 'the-manual': 'contributing.html#conventions' },
   'real-rings.html': {
+    'start-a-ring-of-node-processes': 'tutorial.html#start-three-nodes',
     'stopping-and-leaving': 'operations.html#remove-a-node',
     journals: 'protocol.html#the-durability-rule',
   },
