@@ -20,13 +20,14 @@ import type { Box } from './words';
 const TIP = 'M2 0L-9 -5V5Z';
 /** Kinds of arrow differ in their tips or their dashes, and not only in colour. */
 const TIPS: Record<string, string> = {
-  blocked: 'M-7 -4L1 4M-7 4L1 -4',
+  blocked: 'M-4.5 -4.5l9 9m0 -9l-9 9',
   transfer: `${TIP}M-6 0L-17 -5V5Z`,
   'to-client': 'M-8 -5L0 0L-8 5',
 };
 
 export function drawArrow({ a, c, b }: Curve, look: string, scale: number): SVGTemplateResult {
-  const degrees = (Math.atan2(b.y - c.y, b.x - c.x) * 180) / Math.PI;
+  // A cross stays upright, or it could look like a plus.
+  const degrees = look === 'blocked' ? 0 : (Math.atan2(b.y - c.y, b.x - c.x) * 180) / Math.PI;
   return svg`<g class="arrow ${look}"><path class="shaft" d="M${pt(a)}Q${pt(c)} ${pt(b)}" />
     <path class="tip" d=${TIPS[look] ?? TIP}
       transform="translate(${pt(b)}) rotate(${degrees}) scale(${scale})" /></g>`;
