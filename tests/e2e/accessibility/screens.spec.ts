@@ -32,6 +32,8 @@ async function expectStacked(page: Page): Promise<void> {
 test.use({ viewport: LAPTOP });
 
 test('a larger font moves the causes below a partition’s rings @emulated', async ({ page }) => {
+  // A laptop's window, without the browser's bars.
+  await page.setViewportSize({ width: 1366, height: 650 });
   await openPartition(page);
   const usual = await boxOf(page.locator('.view'));
   const disc = await discOf(page);

@@ -11,7 +11,7 @@ import { Sheet } from './sheet';
 import { type Drawer, widgetsOf } from './widgets';
 
 const LAG_NOTE = html`<p class="playback-note lag-note" data-announce
-  >Running slow: this device cannot keep up</p>`;
+  >Running slow<span>: cannot keep up</span></p>`;
 
 export class Layout {
   #sheet = new Sheet(() => this.render());

@@ -11,8 +11,8 @@ const THREE_COLUMNS_PX = 1000;
 
 /** Below this width, the shop's text has its least size, which follows the default font. */
 const LEAST_TEXT_PX = 1333;
-/** The right column and a stage with room for the key, with a default font of 16 px. */
-const TWO_COLUMNS_PX = 820;
+/** The right column and two rings with their counts inside, at a default font of 16 px. */
+const TWO_COLUMNS_PX = 890;
 
 /** Returns the classes that move columns below the ring, if enlarged text would take its room. */
 export function enlargedLook(width: number, scale: number): string {
