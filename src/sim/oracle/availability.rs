@@ -1,7 +1,7 @@
 //! Availability during faults: which outcome a request is entitled to.
 //!
 //! The rules are stated in terms of nodes that could be reached, and share no code with the
-//! coordinator. `docs/contributing/writing-tests.md` lists the conditions.
+//! coordinator. `sim/world/availability.rs` decides which requests are judged.
 
 use crate::base::id::NodeId;
 use crate::base::time::Span;

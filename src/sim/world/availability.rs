@@ -1,5 +1,9 @@
 //! Follows each scripted request, and records which nodes its coordinator could reach meanwhile.
 //! [`Situation`] then says which outcome the request was entitled to.
+//!
+//! A request is not judged if its coordinator is unhealthy or changes its belief about the key's
+//! nodes, if a forwarded put changes coordinators or the client chooses one, or if the run has
+//! processing times or latency distributions.
 
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
