@@ -1,6 +1,7 @@
 //! Rings of hosts, for the operations that the crate does not export. Disks are instantaneous.
 
 mod founding;
+mod introductions;
 mod observer;
 mod removal;
 mod requests;

@@ -1,6 +1,8 @@
 //! A node that has just started introduces itself to the other members, so that they stop
 //! suspecting it. Until one responds, a host's status does not count it as reachable.
 
+use std::mem;
+
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
 use crate::node::Node;
@@ -14,13 +16,23 @@ const NEVER: Instant = Instant(u64::MAX);
 pub(super) struct Arrival {
     /// The members that have not responded since the first round.
     unheard: Vec<NodeId>,
+    /// Those of them that were introduced over a new link since the last round.
+    just_linked: Vec<NodeId>,
     /// Zero before the first round.
     next_round: Instant,
 }
 
 impl Arrival {
     pub fn new(greets: bool) -> Arrival {
-        Arrival { unheard: Vec::new(), next_round: if greets { Instant::ZERO } else { NEVER } }
+        let next_round = if greets { Instant::ZERO } else { NEVER };
+        Arrival { unheard: Vec::new(), just_linked: Vec::new(), next_round }
+    }
+
+    /// Leaves a member out of the next round, because its response may still be on its way.
+    pub fn on_introduced(&mut self, to: NodeId) {
+        if self.unheard.contains(&to) && !self.just_linked.contains(&to) {
+            self.just_linked.push(to);
+        }
     }
 
     #[inline]
@@ -61,7 +73,8 @@ impl Node {
             self.arrival.unheard = members.filter(|&node| node != self.id).collect();
         }
         self.arrival.next_round = now + INTERVAL;
-        for node in self.unheard() {
+        let just_linked = mem::take(&mut self.arrival.just_linked);
+        for node in self.unheard().into_iter().filter(|node| !just_linked.contains(node)) {
             self.introduce(node, out);
         }
     }

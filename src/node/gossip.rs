@@ -13,6 +13,7 @@
 use std::iter;
 
 use crate::base::id::NodeId;
+use crate::base::pool::Pooled;
 use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::{CoarseInstant, Instant};
 use crate::node::Node;
@@ -39,13 +40,34 @@ impl Node {
 
     /// Sends a member this node's heartbeat, and then a probe. Its response shows that it has seen
     /// the heartbeat, and so knows that this node is back.
-    pub(crate) fn introduce(&mut self, to: NodeId, out: &mut Outbox) {
-        let membership = &mut self.membership;
-        if membership.own_row().is_some() && membership.roster().index_of(to).is_some() {
-            let (beats, view) = (membership.digest(), membership.view().digest());
-            out.send(to, Message::Digest { beats, view });
-            self.probe(to, out);
+    pub(super) fn introduce(&mut self, to: NodeId, out: &mut Outbox) {
+        if self.is_fellow_member(to) {
+            let beats = self.membership.digest();
+            self.send_introduction(to, beats, out);
         }
+    }
+
+    /// Like [`Node::introduce`], over a new link. A node that starts gets a link to every member,
+    /// so the digest has only the heartbeats of the link's two ends. With all of them, each pair
+    /// would reconcile the whole ring in three further messages.
+    pub(crate) fn introduce_on_link(&mut self, to: NodeId, out: &mut Outbox) {
+        if self.is_fellow_member(to) {
+            // From its own heartbeat, a node that has lost its disk learns its last incarnation.
+            let age = self.membership.known_age(to);
+            let theirs = (age > 0).then(|| Beat::of_age(to, age));
+            let beats: Beats = iter::once(self.membership.own_beat()).chain(theirs).collect();
+            self.send_introduction(to, beats.into(), out);
+            self.arrival.on_introduced(to);
+        }
+    }
+
+    fn is_fellow_member(&self, node: NodeId) -> bool {
+        self.membership.own_row().is_some() && self.membership.roster().index_of(node).is_some()
+    }
+
+    fn send_introduction(&mut self, to: NodeId, beats: Pooled<Beats>, out: &mut Outbox) {
+        out.send(to, Message::Digest { beats, view: self.membership.view().digest() });
+        self.probe(to, out);
     }
 
     /// Any other member, or a seed that is none by what is known here.

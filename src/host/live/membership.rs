@@ -39,7 +39,7 @@ impl Host {
     /// Greets a node to which there is a new link, without waiting for a gossip round.
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
     pub(crate) fn on_linked(&mut self, now: Now, node: NodeId) {
-        self.node.introduce(node, &mut self.outbox);
+        self.node.introduce_on_link(node, &mut self.outbox);
         self.empty_outbox(now);
         self.exchange_reports(node);
     }
