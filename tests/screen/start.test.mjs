@@ -11,40 +11,10 @@ import { SHOP_RING } from '../../www/src/live/hosting/stored';
 import { StartMark, UNMARKED_NODES_MAX } from '../../www/src/live/hosting/unfinished-start';
 import { LiveRing } from '../../www/src/live/ring';
 import { groupOf } from '../../www/src/ui/node-groups';
-import { Thread } from '../stack/scheduler.mjs';
-import { loadModule, replace, World } from '../stack/world.mjs';
-import { browserGlobals } from './browser.mjs';
+import { loadModule } from '../stack/world.mjs';
+import { withStart } from './starting.mjs';
 
 beforeAll(loadModule);
-
-/** `onStart` gets each worker, its node's options, and the function that lets it start. */
-async function withStart(nodes, onStart, act) {
-  const world = new World({ seed: 0, hosts: 'worker', size: nodes, quorum: [3, 2, 2] });
-  const restore = replace([...world.globals(), ...browserGlobals(world, true)]);
-  const { scheduler } = world;
-  const { postMessage } = Worker.prototype;
-  Worker.prototype.postMessage = function (message) {
-    const start = () => postMessage.call(this, message);
-    if (message.call === 'start') onStart(this, message.args, start);
-    else start();
-  };
-  const stored = JSON.parse(localStorage.getItem(SHOP_RING.storedAs));
-  localStorage.setItem(SHOP_RING.storedAs, JSON.stringify({ ...stored, nodes }));
-  const thread = new Thread(scheduler, 'page');
-  const run = async (work) => (await scheduler.settle(thread.run(work))).value;
-  try {
-    const ring = await run(() => new LiveRing({ kind: 'own', isShop: true }, () => {}));
-    thread.cleanups.add(() => ring.stop());
-    const [sizes, desktop] = [[], { hasWindows: () => false }];
-    const chooseSize = (size) => sizes.push(size);
-    const shop = new LiveShop(ring, new Commands(ring), {}, desktop, { chooseSize });
-    await act({ ring, shop, scheduler, run, sizes, prompt: shop.can.hosts.interruption });
-  } finally {
-    world.end();
-    await scheduler.clock.tickAsync(0);
-    restore();
-  }
-}
 
 test('further workers start as earlier ones connect, and a killed one is not waited for', () => {
   const expected = [];

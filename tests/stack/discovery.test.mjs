@@ -10,15 +10,15 @@ import { Network } from './network.mjs';
 import { Scheduler, Thread } from './scheduler.mjs';
 import { loadModule, replace } from './world.mjs';
 
-/** The last release that has no inboxes. */
-const RELEASE = '8a4de527';
+/** The last releases that have no inboxes, and no invitations. */
+const RELEASES = ['8a4de527', 'b383f9d9'];
 
 beforeAll(loadModule);
 
-async function releasedChannels() {
-  const args = ['show', `${RELEASE}:www/src/engine/peer/channels.ts`];
+async function releasedChannels(release) {
+  const args = ['show', `${release}:www/src/engine/peer/channels.ts`];
   const source = execFileSync('git', args, { cwd: root, encoding: 'utf8' });
-  const path = inRoot(`target/released/channels-${RELEASE}.ts`);
+  const path = inRoot(`target/released/channels-${release}.ts`);
   mkdirSync(inRoot('target/released'), { recursive: true });
   writeFileSync(path, source.replace('../../../pkg/', '../../www/pkg/'));
   return (await import(path)).Channels;
@@ -28,9 +28,9 @@ async function releasedChannels() {
 class Party {
   links = new Set();
 
-  constructor(scheduler, number, role, Kind, atMs) {
+  constructor(scheduler, number, role, Kind, atMs, neighbours) {
     Object.assign(this, { number, role, thread: new Thread(scheduler, role) });
-    this.thread.after(atMs, () => (this.channels = new Kind(RING, role, this)));
+    this.thread.after(atMs, () => (this.channels = new Kind(RING, role, this, neighbours)));
   }
 
   get partners() {
@@ -97,20 +97,60 @@ test('a node costs each other node at most three deliveries to discover', () =>
     expect(parties[0].thread.endpoints.size).toBe(length + 1);
   }));
 
-test(`tabs of ${RELEASE} and of this release find each other, and again after a disconnection`, async () => {
-  const kinds = [Channels, await releasedChannels()];
-  const roles = ['node', 'node', 'node', 'observer', 'supervisor'];
-  for (let seed = 0; seed < 10; seed++) {
-    await withBrowser(seed, async (scheduler) => {
-      const { rng } = scheduler;
-      const parties = [...roles, ...roles].map(
-        (role, i) => new Party(scheduler, i, role, kinds[i % 2], rng.below(20)),
-      );
-      await scheduler.pass(100);
-      expectOneLinkPerPair(parties);
-      parties[seed].thread.run(() => parties[seed].disconnect());
-      await scheduler.pass(2_000);
-      expectOneLinkPerPair(parties);
+test.each(RELEASES)(
+  'tabs of %s and of this release find each other, and again after a disconnection',
+  async (release) => {
+    const Released = await releasedChannels(release);
+    const roles = ['node', 'node', 'node', 'observer', 'supervisor'];
+    for (let seed = 0; seed < 20; seed++) {
+      await withBrowser(seed, async (scheduler) => {
+        const { rng } = scheduler;
+        const party = (number, role, Kind, neighbours) =>
+          new Party(scheduler, number, role, Kind, rng.below(20), neighbours);
+        // The workers of one tab become ready in any order, so some miss their invitations.
+        const ids = [7, 3, 9, 5].map((id) => id << 27);
+        const parties = [
+          ...ids.map((id, i) => party(i, 'node', Channels, { id, earlier: ids.slice(0, i) })),
+          ...[...roles, ...roles].map((role, i) => party(4 + i, role, i % 2 ? Released : Channels)),
+        ];
+        await scheduler.pass(200);
+        expectOneLinkPerPair(parties);
+        const chosen = parties[seed % parties.length];
+        chosen.thread.run(() => chosen.disconnect());
+        await scheduler.pass(2_000);
+        expectOneLinkPerPair(parties);
+      });
+    }
+  },
+);
+
+test('what an invited pair sends arrives whole and in order, also before a close', async () => {
+  const messages = [[1], [2, 2], Array(300).fill(3), [4], [5]];
+  for (const [count, sender] of [0, 1, 2, 3, 4, 5].flatMap((n) => [
+    [n, 0],
+    [n, 1],
+  ])) {
+    await withBrowser(count, async (scheduler) => {
+      const received = [];
+      const layer = (at) => ({
+        add(wire) {
+          if (at !== sender) return {};
+          // The inviter must wait until the other has opened the channel.
+          setTimeout(() => {
+            for (const bytes of messages.slice(0, count)) wire.send(Uint8Array.from(bytes));
+            wire.close();
+          }, 50);
+          return {};
+        },
+        message: (_, bytes) => received.push([...bytes]),
+        closed: () => received.push('closed'),
+      });
+      for (const [at, earlier] of [[], [1]].entries()) {
+        const open = () => new Channels(RING, 'node', layer(at), { id: at + 1, earlier });
+        new Thread(scheduler, 'node').after(at, open);
+      }
+      await scheduler.pass(200);
+      expect(received).toEqual([...messages.slice(0, count), 'closed']);
     });
   }
 });

@@ -297,7 +297,9 @@ export class LiveRing extends Emitter<'reported'> {
     this.reports = new Reports(link, {
       dialsVia: this.visit.kind === 'own' || !this.visit.isClass,
       wants: (node) => this.#wantsReports(node),
-      isSampling: () => this.isShop,
+      isSampling: () => this.isShop && this.isSettled,
+      // Polls would delay the workers, and the start cannot end before the last has connected.
+      isPaused: () => !this.isSettled && (this.local?.areStarting ?? false),
       onReport: (node, report, roundTripMs) => {
         this.transports.onReport(node, report);
         // The way to another machine says nothing about this one.

@@ -9,19 +9,45 @@
  *
  * An announcement names its sender's inbox, a channel for the responses. On the common channel,
  * those would cost n³ deliveries. Tabs of earlier releases name no inbox, and ignore that field.
+ *
+ * The workers of one tab need no offers, because their page tells each one the ids of those that
+ * began before it. It opens a channel for each of them, and invites them all in one message. On
+ * these channels, each side's first post is a batch.
+ *
+ *   new worker                     earlier worker
+ *     │── invitation, to everybody ─────▶│
+ *     │◀──────────────────── hello, life │
+ *     │── hello, life, first packet ────▶│
  */
 
 import { Channel } from '../../../pkg/dynamo_peer.js';
-import type { Link, Wire } from '../../../shared/links/link';
+import { CLOSE, type Link, type Wire } from '../../../shared/links/link';
 import type { Links } from '../../../shared/links/links';
 import type { RingLink } from '../link';
+import { BatchWriter, splitBatch } from './batch';
 
 /** A supervisor answers observers in the name of a node whose worker it has terminated. */
 const ROLES = ['observer', 'supervisor', 'node'] as const;
 export type Role = (typeof ROLES)[number];
 
+/** A worker's id on the common channel, and those of the workers that its tab began before it. */
+export interface Neighbours {
+  id: number;
+  earlier: readonly number[];
+}
+
+/** How two parties have come to share a channel. The one that is a caller sends its hello first. */
+interface Meeting {
+  topic: string;
+  isCaller: boolean;
+  isByInvitation: boolean;
+}
+
 const ANNOUNCE = 0;
 const OFFER = 1;
+/** Ids of workers follow the fields of these two. Earlier releases ignore such longer messages. */
+const INVITE = 2;
+const TERMINATED = 3;
 const EVERYBODY = 0;
 const NO_INBOX = 0;
 /** Type, role, sender, receiver, and the number of an offered channel or of the sender's inbox. */
@@ -29,10 +55,24 @@ const FIELDS = 5;
 /** A channel has no close event, so an empty message stands for one. */
 const CLOSED = new Uint8Array();
 const REANNOUNCE_MS = 1_000;
+/** A caller sends no packet before it has the other's hello. */
+const BATCH_SIZES = { caller: 2, acceptor: 3 };
 
 export const randomId = (): number => crypto.getRandomValues(new Uint32Array(1))[0] || 1;
 
 const inboxTopic = (number: number): string => `/${number}/discovery`;
+
+const byOffer = (channel: number, isCaller: boolean): Meeting => ({
+  topic: `/${channel}`,
+  isCaller,
+  isByInvitation: false,
+});
+
+const byInvitation = (inviter: number, invited: number, isCaller: boolean): Meeting => ({
+  topic: `/${inviter}/${invited}`,
+  isCaller,
+  isByInvitation: true,
+});
 
 function dispose(channel: Channel): void {
   channel.close();
@@ -43,20 +83,29 @@ export class Channels {
   readonly #ring: Pick<RingLink, 'ring' | 'secret'>;
   readonly #role: Role;
   readonly #links: Links;
-  readonly #id = randomId();
-  /** Those with whom there is a channel. */
-  readonly #partners = new Set<number>();
+  readonly #id: number;
+  /** Those with whom there is a channel, each with a function that disposes of it. */
+  readonly #partners = new Map<number, () => void>();
+  /** The partners that this party has invited, and that have not responded yet. */
+  readonly #invited = new Set<number>();
   readonly #common: Channel;
   readonly #inbox: Channel;
   #isClosed = false;
   #timer: ReturnType<typeof setTimeout> | null = null;
 
-  constructor(ring: Pick<RingLink, 'ring' | 'secret'>, role: Role, links: Links) {
+  constructor(
+    ring: Pick<RingLink, 'ring' | 'secret'>,
+    role: Role,
+    links: Links,
+    { id, earlier }: Neighbours = { id: randomId(), earlier: [] },
+  ) {
+    this.#id = id;
     this.#ring = ring;
     this.#role = role;
     this.#links = links;
     this.#inbox = this.#listen(inboxTopic(this.#id));
     this.#common = this.#listen('/discovery');
+    this.#invite(earlier);
     this.#announce();
   }
 
@@ -67,6 +116,14 @@ export class Channels {
     if (this.#timer) clearTimeout(this.#timer);
     dispose(this.#common);
     dispose(this.#inbox);
+  }
+
+  /**
+   * Lets the others stop posting to a terminated worker. They keep their links to it, so their
+   * nodes learn of the failure only by the missing responses.
+   */
+  announceTermination(worker: number): void {
+    this.#common.post(this.#message(TERMINATED, EVERYBODY, this.#id, [worker]));
   }
 
   /** A channel cannot be freed from within its own callback, so `poll` runs after it. */
@@ -82,9 +139,21 @@ export class Channels {
     return channel;
   }
 
-  #message(type: number, to: number, channel: number): Uint8Array {
-    const fields = Uint32Array.of(type, ROLES.indexOf(this.#role), this.#id, to, channel);
-    return new Uint8Array(fields.buffer);
+  #message(type: number, to: number, channel: number, workers: readonly number[] = []): Uint8Array {
+    const role = ROLES.indexOf(this.#role);
+    return new Uint8Array(Uint32Array.of(type, role, this.#id, to, channel, ...workers).buffer);
+  }
+
+  #invite(others: readonly number[]): void {
+    for (const other of others) {
+      this.#invited.add(other);
+      this.#connect(other, byInvitation(this.#id, other, false));
+    }
+    if (this.#invited.size > 0) this.#common.post(this.#invitation([...this.#invited]));
+  }
+
+  #invitation(invited: readonly number[]): Uint8Array {
+    return this.#message(INVITE, EVERYBODY, this.#id, invited);
   }
 
   #announce(): void {
@@ -103,49 +172,76 @@ export class Channels {
   }
 
   #discover(message: Uint8Array): void {
-    if (message.length !== FIELDS * 4) return;
-    const [type, role = 0, from = 0, to, channel = 0] = new Uint32Array(message.slice().buffer);
-    if ((to !== EVERYBODY && to !== this.#id) || this.#partners.has(from)) return;
+    if (message.length < FIELDS * 4 || message.length % 4 !== 0) return;
+    const fields = new Uint32Array(message.slice().buffer);
+    const [type, role = 0, from = 0, to, channel = 0] = fields;
+    if (to !== EVERYBODY && to !== this.#id) return;
+    if (type === TERMINATED) {
+      this.#partners.get(fields[FIELDS] ?? EVERYBODY)?.();
+      return;
+    }
+    // An earlier worker that announces itself only now has missed its invitation.
+    if (type === ANNOUNCE && this.#invited.has(from))
+      this.#respond(channel, this.#invitation([from]));
+    if (this.#partners.has(from)) return;
+    if (type === INVITE) {
+      if (fields.includes(this.#id, FIELDS))
+        this.#connect(from, byInvitation(from, this.#id, true));
+      return;
+    }
     const theirs = ROLES[role];
     const areNodes = theirs === 'node' && this.#role === 'node';
     if (!areNodes && (theirs === 'observer') === (this.#role === 'observer')) return;
-    if (type === OFFER) this.#connect(from, channel, true);
+    if (type === OFFER) this.#connect(from, byOffer(channel, true));
     else if (areNodes ? this.#id > from : theirs === 'observer') {
       const offered = randomId();
-      this.#connect(from, offered, false);
+      this.#connect(from, byOffer(offered, false));
       this.#respond(channel, this.#message(OFFER, from, offered));
     } else if (to === EVERYBODY) this.#respond(channel, this.#message(ANNOUNCE, from, this.#id));
   }
 
-  #connect(partner: number, number: number, isCaller: boolean): void {
+  #connect(partner: number, { topic, isCaller, isByInvitation }: Meeting): void {
     let link: Link | null = null;
-    let channel: Channel | null = this.#open(`/${number}`, () => {
-      for (const message of channel?.take() ?? []) {
-        if (link && message.length > 0) this.#links.message(link, message);
-        else if (link) {
+    let expectsBatch = isByInvitation;
+    let channel: Channel | null = this.#open(topic, () => {
+      this.#invited.delete(partner);
+      for (const posted of channel?.take() ?? []) {
+        if (!link) return;
+        if (posted.length === 0) {
           release();
+          this.#announceSoon();
           this.#links.closed(link);
+          return;
         }
+        const messages = expectsBatch ? splitBatch(posted) : [posted];
+        expectsBatch = false;
+        for (const message of messages) this.#links.message(link, message);
       }
     });
+    const post = (bytes: Uint8Array): void => channel?.post(bytes);
+    const size = BATCH_SIZES[isCaller ? 'caller' : 'acceptor'];
+    const writer = isByInvitation ? new BatchWriter(size, post) : null;
     const release = () => {
       if (!channel) return;
       dispose(channel);
       channel = null;
       this.#partners.delete(partner);
-      this.#announceSoon();
+      this.#invited.delete(partner);
     };
     const wire: Wire = {
       isChannel: true,
-      send: (bytes) => channel?.post(bytes),
+      send: (bytes) => (writer ? writer.send(bytes) : post(bytes)),
       queued: () => 0,
-      close: () => {
-        channel?.post(CLOSED);
+      close: (code) => {
+        writer?.flush();
+        post(CLOSED);
+        // A replaced partner has usually ended. If it has not, it announces itself.
+        if (channel && code !== CLOSE.superseded) this.#announceSoon();
         release();
       },
     };
-    this.#partners.add(partner);
-    link = this.#links.add(wire, isCaller ? { address: `channel:${number}`, name: '' } : null);
+    this.#partners.set(partner, release);
+    link = this.#links.add(wire, isCaller ? { address: `channel:${topic}`, name: '' } : null);
   }
 
   /** The other end of a closed channel may still be there. */

@@ -77,6 +77,11 @@ export class LocalNodes {
     return [...this.#nodes.keys()];
   }
 
+  /** Whether some of this tab's workers have yet to connect. */
+  get areStarting(): boolean {
+    return this.#queue.isBusy;
+  }
+
   supervisor(name: string): Supervisor | undefined {
     return this.#nodes.get(name)?.supervisor;
   }

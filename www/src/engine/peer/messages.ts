@@ -5,6 +5,7 @@ import type { FaultState } from '../../../shared/observer/faults';
 import type { NodeZones } from '../../../shared/zones';
 import type { RingLink } from '../link';
 import type { PeerState } from '../types';
+import type { Neighbours } from './channels';
 
 export interface NodeOptions {
   link: RingLink;
@@ -30,6 +31,7 @@ export interface NodeOptions {
   zones?: NodeZones;
   /** The worker sends `linked` once it has links to this many nodes. */
   expectedLinks?: number;
+  neighbours?: Neighbours;
 }
 
 export type StoreKind = 'opfs' | 'indexeddb';

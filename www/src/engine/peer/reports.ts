@@ -46,6 +46,8 @@ export interface ReportsOptions {
   wants(node: number): boolean;
   /** Whether the picture needs only a sample of the events, and those not at once. */
   isSampling?(): boolean;
+  /** Whether to poll a node only once, when its link opens. */
+  isPaused?(): boolean;
   /** A node has reported, this long after it was asked. */
   onReport?(node: number, report: Report, roundTripMs: number): void;
   onSteps(steps: Step[]): void;
@@ -186,6 +188,10 @@ export class Reports {
   /** A hidden page polls nobody, so its nodes stop recording and an edge ring can go to sleep. */
   #tick = (): void => {
     this.#observer.links.want(document.hidden ? [] : this.#addresses());
+    if (this.#options.isPaused?.()) {
+      this.#timer = setTimeout(this.#tick, POLL_MS);
+      return;
+    }
     if (!document.hidden) this.#pollAll();
     this.#isQuiet = !this.#gossip && performance.now() > this.#activeAt + QUIET_MS;
     const quietMs = QUIET_POLL_MS[this.isRemote ? 'remote' : 'local'];

@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { HANDSHAKES_MAX, StartQueue, TURN_MS } from './start-queue';
+import { HANDSHAKES_MAX, STARTING_MAX, StartQueue, TURN_MS } from './start-queue';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -8,9 +8,10 @@ const pass = (ms = 0) => vi.advanceTimersByTimeAsync(ms);
 
 /** `begun` has the number of links that each worker was told to expect. */
 async function queued(length: number, queue = new StartQueue()) {
-  const turns = Array.from({ length }, () => queue.enter());
+  const turns = Array.from({ length }, (_, id) => queue.enter(id));
   const begun = new Map<number, number>();
-  for (const [i, turn] of turns.entries()) void turn.begun.then((links) => begun.set(i, links));
+  for (const [i, turn] of turns.entries())
+    void turn.begun.then(({ expectedLinks }) => begun.set(i, expectedLinks));
   await pass();
   return { queue, turns, begun };
 }
@@ -24,8 +25,8 @@ test('all workers start in order, and fewer at a time as the ring grows', async 
     await pass();
   }
   expect([...begun.keys()]).toEqual([...turns.keys()]);
-  expect([underWay[0], underWay[97], underWay[98], underWay.at(-1)]).toEqual([17, 3, 2, 1]);
-  expect([begun.get(16), begun.get(99)]).toEqual([0, 97]);
+  expect([underWay[0], underWay[91], underWay[92], underWay.at(-1)]).toEqual([17, 9, 8, 1]);
+  expect([begun.get(STARTING_MAX - 1), begun.get(99)]).toEqual([0, 91]);
   expect(vi.getTimerCount()).toBe(0);
 });
 
@@ -44,14 +45,14 @@ test('a worker that leaves frees its place, whether it was waiting or starting',
   expect([...begun.keys()].slice(17)).toEqual([17, 18]);
 });
 
-test('a worker that has ended is not expected', async () => {
-  const { queue, turns } = await queued(3);
-  for (const turn of turns) turn.onLinked();
+test('a worker invites all that began before it, expects the linked, and forgets the ended', async () => {
+  const { queue, turns } = await queued(4);
+  for (const turn of turns.slice(0, 3)) turn.onLinked();
   turns[1]?.leave();
-  expect(await queue.enter().begun).toBe(2);
+  expect(await queue.enter(4).begun).toEqual({ expectedLinks: 2, earlier: [0, 2, 3] });
 });
 
 test('fewer workers start at a time beside the nodes of other windows', async () => {
   const { begun } = await queued(34, new StartQueue(() => 68));
-  expect(begun.size).toBe(4);
+  expect(begun.size).toBe(11);
 });

@@ -3,37 +3,54 @@
  * that at once, their handshakes time out and are repeated, which a slow device never catches up on.
  */
 
+/** The most handshakes that may be under way. */
+export const HANDSHAKES_MAX = 900;
 /**
- * The most handshakes that may be under way. A ring of up to 17 nodes starts all at once.
- * Chromium has room for about 124 wasm instances in a process, so these 17 also fit beside the 102
- * workers that a reload is still terminating.
+ * The most workers that start at a time. Chromium has room for about 124 wasm instances in a
+ * process, so these fit beside the 102 workers that a reload is still terminating.
  */
-export const HANDSHAKES_MAX = 300;
+export const STARTING_MAX = 17;
 /** A worker that has not connected within this time no longer delays the next. */
 export const TURN_MS = 10_000;
 
+/** What a worker finds when its turn begins. */
+export interface Beginning {
+  /** The number of workers that have their links. */
+  expectedLinks: number;
+  /** The ids of those, and of the workers that are still starting. */
+  earlier: number[];
+}
+
 /** A worker's place in the queue. */
 export interface Turn {
+  /** The worker's id on the ring's common channel. */
+  readonly id: number;
   /** The worker has its links. */
   onLinked(): void;
   /** The worker has ended, or is no longer wanted. */
   leave(): void;
-  /** Resolves when the worker may start or has left, with the number of links to expect. */
-  begun: Promise<number>;
+  /** Resolves when the worker may start or has left. */
+  begun: Promise<Beginning>;
 }
 
 export class StartQueue {
   /** Each node has at most one entry in these. */
-  readonly #waiting = new Map<Turn, (links: number) => void>();
+  readonly #waiting = new Map<Turn, (beginning: Beginning) => void>();
   readonly #starting = new Map<Turn, ReturnType<typeof setTimeout>>();
   readonly #linked = new Set<Turn>();
 
   /** `elsewhere` counts the nodes that may run in the browser's other windows. */
   constructor(private readonly elsewhere: () => number = () => 0) {}
 
-  enter(): Turn {
-    let begin: (links: number) => void = () => {};
+  /** Whether a worker waits for its turn, or for its links. */
+  get isBusy(): boolean {
+    return this.#starting.size > 0;
+  }
+
+  enter(id: number): Turn {
+    let begin: (beginning: Beginning) => void = () => {};
     const turn: Turn = {
+      id,
       begun: new Promise((resolve) => {
         begin = resolve;
       }),
@@ -42,7 +59,7 @@ export class StartQueue {
         this.#end(turn);
       },
       leave: () => {
-        begin(0);
+        begin({ expectedLinks: 0, earlier: [] });
         this.#waiting.delete(turn);
         this.#linked.delete(turn);
         this.#end(turn);
@@ -63,13 +80,15 @@ export class StartQueue {
     for (const [turn, begin] of this.#waiting) {
       const starting = this.#starting.size + 1;
       const nodes = starting + this.#linked.size + this.elsewhere();
+      if (starting > STARTING_MAX) return;
       if (starting > 1 && starting * nodes > HANDSHAKES_MAX) return;
       this.#waiting.delete(turn);
+      const earlier = [...this.#linked, ...this.#starting.keys()].map(({ id }) => id);
       this.#starting.set(
         turn,
         setTimeout(() => this.#end(turn), TURN_MS),
       );
-      begin(this.#linked.size);
+      begin({ expectedLinks: this.#linked.size, earlier });
     }
   }
 }

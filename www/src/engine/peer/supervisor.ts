@@ -9,7 +9,7 @@ import { Agent } from '../../../shared/observer/agent';
 import { type FaultState, Faults } from '../../../shared/observer/faults';
 import type { NodeZones } from '../../../shared/zones';
 import type { PeerState } from '../types';
-import { Channels } from './channels';
+import { Channels, randomId } from './channels';
 import type { NodeOptions, Started, WorkerEvent } from './messages';
 import { peerModule } from './module';
 import { NodeWorker, TIMEOUT_SECONDS } from './node-worker';
@@ -83,9 +83,10 @@ export class Supervisor {
 
   async #spawn(options: NodeOptions): Promise<void> {
     if (this.#isStopped) return;
-    this.#turn = this.#queue.enter();
+    const id = randomId();
+    this.#turn = this.#queue.enter(id);
     this.#isQueued = true;
-    const expectedLinks = await this.#turn.begun;
+    const { expectedLinks, earlier } = await this.#turn.begun;
     this.#isQueued = false;
     this.#spawnedAt = performance.now();
     if (this.#isStopped) throw new Error('the node was stopped before it could start');
@@ -94,6 +95,7 @@ export class Supervisor {
     this.started = await worker.callWithin(TIMEOUT_SECONDS.start, 'start', {
       ...options,
       expectedLinks,
+      neighbours: { id, earlier },
       module: await peerModule(),
     });
   }
@@ -165,6 +167,7 @@ export class Supervisor {
       },
     );
     const channels = new Channels(link, 'supervisor', links);
+    if (this.#turn) channels.announceTermination(this.#turn.id);
     const stop = () => {
       this.#stopStandingIn = null;
       faults.stop();

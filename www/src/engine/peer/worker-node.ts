@@ -102,7 +102,7 @@ export async function startNode(options: NodeOptions, scope: WorkerScope): Promi
     onLinked: reportLinks,
     log: (line) => send({ event: 'log', line }),
   });
-  new Channels(link, 'node', host.links);
+  new Channels(link, 'node', host.links, options.neighbours);
   reportLinks();
   return { host, state: () => (host.isRunning() && peer ? peer.state() : null) };
 }
