@@ -12,7 +12,7 @@ const LAST_READS_MS_MAX = 360_000;
 
 const press = (page, hasText) => page.locator('.shop-action', { hasText }).click();
 
-async function chooseForEast(page, name) {
+export async function chooseForEast(page, name) {
   const card = page.locator('.zone-card', { hasText: 'East' });
   await card.locator('summary').click();
   await card.getByRole('button', { name }).click();
