@@ -21,6 +21,9 @@ const LOOKS: Record<RecoveryWork, { mark: Mark; arrow: string }> = {
 /** With more links in use at once, their arrows would hide the ring. */
 const ARROWS_MAX = 16;
 
+export const hasArrows = (flights: readonly Flight[]): boolean =>
+  new Set(flights.map(({ work, from, to }) => `${work} ${from} ${to}`)).size <= ARROWS_MAX;
+
 const cargoSize = (g: Geometry): number => Math.max(13, Math.min(30, g.orbit / 9.5, g.disc * 1.3));
 
 export interface Routed {
@@ -104,7 +107,7 @@ export class Flights {
       return svg`<g class="flight" data-work=${flight.work} data-records=${flight.count}
         transform=${placeOf(one, now ?? 0, centre)}>${guard([g, flight.work, flight.count], () => drawCargo(g, flight))}</g>`;
     });
-    const drawn = [...(arrows.size > ARROWS_MAX ? [] : arrows)];
+    const drawn = hasArrows(flights) ? [...arrows] : [];
     return svg`<g class="flights" aria-hidden="true">${drawn.map(([curve, look]) => drawArrow(curve, look, g.k))}${cargo}</g>`;
   }
 

@@ -208,6 +208,23 @@ test('the key of a recovery counts the running nodes, and says who holds a hint'
   expect(suffixes([4, 5].map((target) => ({ holder: 0, target, count: 1 })))).toEqual(['']);
 });
 
+test('the key counts the hints in flight, and shows their arrow only while arrows are drawn', async () => {
+  const { play, picture } = await watchedShop();
+  await play(8000, kill('E'));
+  await play(10, restart('E'));
+  const entryOf = (links: number) => {
+    const flights = Array.from({ length: links }, (_, i) => ({
+      ...FLIGHT,
+      from: i % 12,
+      to: i % 5,
+      count: 2,
+    }));
+    return picture({ recovery: { ...RECOVERY, flights } }).key.at(-1);
+  };
+  expect(entryOf(16)).toMatchObject({ count: 32, text: 'in flight', icons: { length: 2 } });
+  expect(entryOf(17)).toMatchObject({ count: 34, icons: { length: 1 } });
+});
+
 test('a node that is still down does not count as running', async () => {
   const { run, play } = await watchedShop();
   await play(100, kill('E'), kill('K'));
