@@ -49,7 +49,8 @@ function withHeldStart(gapMs, act) {
       }
       isHeld = false;
     };
-    await act({ ...parts, start, posts: watchPosts(parts) });
+    const hold = () => (isHeld = true);
+    await act({ ...parts, start, hold, posts: watchPosts(parts) });
   });
 }
 
@@ -98,4 +99,19 @@ test('nobody posts to a killed worker, yet the others must notice its failure by
     await scheduler.pass(2_000);
     const announcements = posts.filter((post) => isOnCommonChannel(post) && !post.isByPage);
     expect(announcements).toHaveLength(2);
+  }));
+
+test('in a running ring, the page goes on polling while a worker starts', () =>
+  withHeldStart(30, async ({ ring, shop, scheduler, run, start, hold }) => {
+    await start();
+    expect(await scheduler.until(() => ring.startProgress.isOver, 10_000)).toBe(true);
+    await run(() => shop.act([{ crash: { node: 'A' } }]));
+    await scheduler.pass(500);
+    hold();
+    await run(() => shop.act([{ restart: { node: 'A' } }]));
+    await scheduler.pass(2_000);
+    const { reportedAt } = ring.member('B').observed;
+    await scheduler.pass(2_000);
+    expect(ring.local.areStarting).toBe(true);
+    expect(ring.member('B').observed.reportedAt).toBeGreaterThan(reportedAt);
   }));

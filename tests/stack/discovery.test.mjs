@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
 import { inRoot, root } from '../../tools/lib/paths.mjs';
+import { CLOSE } from '../../www/shared/links/link';
 import { Channels } from '../../www/src/engine/peer/channels';
 import { RING } from './machines.mjs';
 import { Network } from './network.mjs';
@@ -53,8 +54,8 @@ class Party {
     this.links.delete(link);
   }
 
-  disconnect() {
-    for (const { wire } of this.links) wire.close();
+  disconnect(code = CLOSE.later) {
+    for (const { wire } of this.links) wire.close(code);
     this.links.clear();
   }
 }
@@ -151,6 +152,21 @@ test('what an invited pair sends arrives whole and in order, also before a close
       }
       await scheduler.pass(200);
       expect(received).toEqual([...messages.slice(0, count), 'closed']);
+    });
+  }
+});
+
+test('a link that both ends close at once is made again, unless they have replaced it', async () => {
+  for (const [code, partners] of [
+    [CLOSE.noGreeting, [1]],
+    [CLOSE.superseded, []],
+  ]) {
+    await withBrowser(0, async (scheduler) => {
+      const parties = [0, 1].map((i) => new Party(scheduler, i, 'node', Channels, 0));
+      await scheduler.pass(100);
+      for (const party of parties) party.thread.after(0, () => party.disconnect(code));
+      await scheduler.pass(2_000);
+      expect(parties[0].partners).toEqual(partners);
     });
   }
 });
