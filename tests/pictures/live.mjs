@@ -1,10 +1,11 @@
-// The live ring: a data centre's window, gossip, and the stress test.
+// The live ring: a data centre's window, gossip among 102 nodes, and the stress test.
 
+import { openShop } from '../bench/shop-page.mjs';
 import { savePng } from './save.mjs';
 
 export const pictures = {
   'live-shop': { query: '?live=shop', record: closedWindow },
-  gossip: { query: '?live=shop', record: heartbeat },
+  gossip: { query: '', record: heartbeat, width: 1366, height: 768 },
   'stress-test': { query: '?live', record: stressTest, width: 1280 },
 };
 
@@ -23,11 +24,11 @@ async function closedWindow(page) {
 }
 
 async function heartbeat(page) {
-  await ready(page);
+  await openShop(page, new URL('.', page.url()).href, { nodes: 102 });
   await page.getByRole('button', { name: 'Follow gossip' }).click();
   await page
     .getByTestId('count')
-    .getByText(/[78] of 11/)
+    .getByText(/\b[4-7]\d of 101/)
     .waitFor();
   await savePng(page, 'gossip');
 }
