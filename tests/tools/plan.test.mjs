@@ -14,7 +14,8 @@ import { TIERS } from '../../tools/testing/tiers.mjs';
 delete process.env.INIT_CWD;
 
 const TESTS = findTests();
-const TITLED = TIERS.ci.e2e.filter((row) => row.includes(' › '));
+const titledIn = (tier) => TIERS[tier].e2e.filter((row) => row.includes(' › '));
+const TITLED = [...titledIn('ci'), ...titledIn('release')];
 const plan = (args, options) => planOf(args, { tests: TESTS, ...options });
 const names = (...args) => plan(args).parts.map(({ name }) => name);
 const runs = (...args) =>
@@ -44,8 +45,9 @@ test('a browser test runs in the tier of its title’s row, or else in that of i
   assert.ok(TITLED.length > 0);
   for (const row of TITLED) {
     const [file, title] = row.split(' › ');
-    assert.deepEqual(tiersOf(file, `a group ${title} and so on`), ['ci', 'all'], row);
-    assert.deepEqual(tiersOf(file, 'another test'), ['release', 'all'], row);
+    const [own, usual] = TIERS.ci.e2e.includes(row) ? ['ci', 'release'] : ['release', 'quick'];
+    assert.deepEqual(tiersOf(file, `a group ${title} and so on`), [own, 'all'], row);
+    assert.deepEqual(tiersOf(file, 'another test'), [usual, 'all'], row);
   }
 });
 
