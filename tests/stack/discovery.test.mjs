@@ -125,6 +125,25 @@ test.each(RELEASES)(
   },
 );
 
+test('a worker that has missed only its invitation connects all the same', async () => {
+  for (const ids of [
+    [1, 2],
+    [2, 1],
+  ]) {
+    await withBrowser(0, async (scheduler, network) => {
+      let invitations = 0;
+      network.carries = (_, __, { length }) => length !== 24 || invitations++ > 0;
+      const parties = ids.map(
+        (id, i) =>
+          new Party(scheduler, i, 'node', Channels, 10 * i, { id, earlier: ids.slice(0, i) }),
+      );
+      await scheduler.pass(200);
+      expect(parties.map(({ partners }) => partners[0])).toEqual([1, 0]);
+      expect(invitations).toBeGreaterThan(0);
+    });
+  }
+});
+
 test('what an invited pair sends arrives whole and in order, also before a close', async () => {
   const messages = [[1], [2, 2], Array(300).fill(3), [4], [5]];
   for (const [count, sender] of [0, 1, 2, 3, 4, 5].flatMap((n) => [

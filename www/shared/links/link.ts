@@ -20,6 +20,8 @@ export interface Wire {
 export const PACKET_BYTES_MAX = FRAME_BYTES_MAX;
 const QUEUED_BYTES_MAX = 4 * PACKET_BYTES_MAX;
 const GREETING_MS = 5_000;
+/** No stranger can open a channel, and a browser that starts many workers is slow. */
+const CHANNEL_GREETING_MS = 20_000;
 /** Of what has been sent and not been heard of since; a fast link has some of it in its buffers. */
 const UNDERWAY_BYTES_MAX = 16 * PACKET_BYTES_MAX;
 /** Packets from one link, and signs of life; far beyond what a ring in good health sends. */
@@ -53,7 +55,7 @@ export class Connection {
 
   /** Calls `onLate` unless the timer is cleared within the time limit of a handshake. */
   expectGreeting(onLate: () => void): void {
-    this.timer = setTimeout(onLate, GREETING_MS);
+    this.timer = setTimeout(onLate, this.wire.isChannel ? CHANNEL_GREETING_MS : GREETING_MS);
   }
 }
 

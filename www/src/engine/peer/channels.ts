@@ -183,6 +183,8 @@ export class Channels {
     // An earlier worker that announces itself only now has missed its invitation.
     if (type === ANNOUNCE && this.#invited.has(from))
       this.#respond(channel, this.#invitation([from]));
+    // So has one that has heard only the announcement after it.
+    if (type === OFFER && this.#invited.has(from)) this.#partners.get(from)?.();
     if (this.#partners.has(from)) return;
     if (type === INVITE) {
       if (fields.includes(this.#id, FIELDS))

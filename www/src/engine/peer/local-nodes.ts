@@ -56,9 +56,7 @@ export class LocalNodes {
   readonly #events: LocalEvents;
   readonly #locks: Locks;
   readonly #nodes = new Map<string, LocalNode>();
-  readonly #queue = new StartQueue(
-    () => this.journals.filter((name) => !this.#nodes.has(name)).length,
-  );
+  readonly #queue = new StartQueue();
   readonly #assigning = new Map<string, string>();
   /** If one of these was still starting, that is no failure. */
   readonly #released = new WeakSet<Supervisor>();

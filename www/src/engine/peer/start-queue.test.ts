@@ -1,5 +1,5 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import { HANDSHAKES_MAX, STARTING_MAX, StartQueue, TURN_MS } from './start-queue';
+import { QUICK_MS, SLOW_MS, STARTING_MAX, StartQueue, TURN_MS } from './start-queue';
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
@@ -16,18 +16,24 @@ async function queued(length: number, queue = new StartQueue()) {
   return { queue, turns, begun };
 }
 
-test('all workers start in order, and fewer at a time as the ring grows', async () => {
-  const { turns, begun } = await queued(HANDSHAKES_MAX + 2);
-  const underWay = [];
-  for (const [linked, turn] of turns.entries()) {
-    underWay.push(begun.size - linked);
-    turn.onLinked();
+test('workers start in order, and as many at a time as the device connects quickly', async () => {
+  const { turns, begun } = await queued(102);
+  let linked = 0;
+  /** Lets all that are starting take this long, and returns how many start next. */
+  const wave = async (ms: number) => {
+    await pass(ms);
+    const starting = turns.slice(linked, begun.size);
+    linked = begun.size;
+    for (const turn of starting) turn.onLinked();
     await pass();
-  }
-  expect([...begun.keys()]).toEqual([...turns.keys()]);
-  expect([underWay[0], underWay[91], underWay[92], underWay.at(-1)]).toEqual([17, 9, 8, 1]);
-  expect([begun.get(STARTING_MAX - 1), begun.get(99)]).toEqual([0, 91]);
-  expect(vi.getTimerCount()).toBe(0);
+    return begun.size - linked;
+  };
+  const sizes = [];
+  for (const ms of [QUICK_MS - 1, SLOW_MS, SLOW_MS + 1, QUICK_MS, 0, 0, 0, 0])
+    sizes.push(await wave(ms));
+  expect(sizes).toEqual([STARTING_MAX, 17, 2, 2, 4, 8, 16, 17]);
+  expect([...begun.keys()]).toEqual([...turns.keys()].slice(0, begun.size));
+  expect([begun.get(16), begun.get(17), begun.get(33)]).toEqual([0, 1, 17]);
 });
 
 test('workers that never connect delay the next for one turn, and are not expected', async () => {
@@ -35,7 +41,10 @@ test('workers that never connect delay the next for one turn, and are not expect
   await pass(TURN_MS - 1);
   expect(begun.size).toBe(17);
   await pass(1);
-  expect(begun.get(19)).toBe(0);
+  expect([...begun].slice(17)).toEqual([
+    [17, 0],
+    [18, 0],
+  ]);
 });
 
 test('a worker that leaves frees its place, whether it was waiting or starting', async () => {
@@ -50,9 +59,4 @@ test('a worker invites all that began before it, expects the linked, and forgets
   for (const turn of turns.slice(0, 3)) turn.onLinked();
   turns[1]?.leave();
   expect(await queue.enter(4).begun).toEqual({ expectedLinks: 2, earlier: [0, 2, 3] });
-});
-
-test('fewer workers start at a time beside the nodes of other windows', async () => {
-  const { begun } = await queued(34, new StartQueue(() => 68));
-  expect(begun.size).toBe(11);
 });

@@ -1,15 +1,18 @@
 /**
- * Starts a tab's workers a few at a time. Each shakes hands with all the others. If a hundred do
- * that at once, their handshakes time out and are repeated, which a slow device never catches up on.
+ * Starts a tab's workers a few at a time. Each shakes hands with all the others, which costs those
+ * less if several come at once. But if a slow device takes on too many, their handshakes time out and
+ * are repeated, and it never catches up. So the number follows how long the latest workers took.
  */
 
-/** The most handshakes that may be under way. */
-export const HANDSHAKES_MAX = 900;
 /**
  * The most workers that start at a time. Chromium has room for about 124 wasm instances in a
  * process, so these fit beside the 102 workers that a reload is still terminating.
  */
 export const STARTING_MAX = 17;
+const STARTING_MIN = 2;
+/** One worker more starts at a time after each quick start, and one fewer after each slow one. */
+export const QUICK_MS = 4_000;
+export const SLOW_MS = 7_000;
 /** A worker that has not connected within this time no longer delays the next. */
 export const TURN_MS = 10_000;
 
@@ -36,11 +39,9 @@ export interface Turn {
 export class StartQueue {
   /** Each node has at most one entry in these. */
   readonly #waiting = new Map<Turn, (beginning: Beginning) => void>();
-  readonly #starting = new Map<Turn, ReturnType<typeof setTimeout>>();
+  readonly #starting = new Map<Turn, { since: number; timer: ReturnType<typeof setTimeout> }>();
   readonly #linked = new Set<Turn>();
-
-  /** `elsewhere` counts the nodes that may run in the browser's other windows. */
-  constructor(private readonly elsewhere: () => number = () => 0) {}
+  #limit = STARTING_MAX;
 
   /** Whether a worker waits for its turn, or for its links. */
   get isBusy(): boolean {
@@ -56,6 +57,7 @@ export class StartQueue {
       }),
       onLinked: () => {
         this.#linked.add(turn);
+        this.#adapt(turn);
         this.#end(turn);
       },
       leave: () => {
@@ -70,24 +72,30 @@ export class StartQueue {
     return turn;
   }
 
+  #adapt(turn: Turn): void {
+    const started = this.#starting.get(turn);
+    if (!started) return;
+    const ms = performance.now() - started.since;
+    if (ms < QUICK_MS) this.#limit = Math.min(STARTING_MAX, this.#limit + 1);
+    else if (ms > SLOW_MS) this.#limit = Math.max(STARTING_MIN, this.#limit - 1);
+  }
+
   #end(turn: Turn): void {
-    clearTimeout(this.#starting.get(turn));
+    clearTimeout(this.#starting.get(turn)?.timer);
     this.#starting.delete(turn);
     this.#admit();
   }
 
   #admit(): void {
     for (const [turn, begin] of this.#waiting) {
-      const starting = this.#starting.size + 1;
-      const nodes = starting + this.#linked.size + this.elsewhere();
-      if (starting > STARTING_MAX) return;
-      if (starting > 1 && starting * nodes > HANDSHAKES_MAX) return;
+      if (this.#starting.size >= this.#limit) return;
       this.#waiting.delete(turn);
       const earlier = [...this.#linked, ...this.#starting.keys()].map(({ id }) => id);
-      this.#starting.set(
-        turn,
-        setTimeout(() => this.#end(turn), TURN_MS),
-      );
+      const timer = setTimeout(() => {
+        this.#adapt(turn);
+        this.#end(turn);
+      }, TURN_MS);
+      this.#starting.set(turn, { since: performance.now(), timer });
       begin({ expectedLinks: this.#linked.size, earlier });
     }
   }
