@@ -23,9 +23,21 @@ const cornersOf = (tint = 0): string =>
 export const shapeClass = (tint?: number): string =>
   [...cornersOf(tint)].map((corner) => ` corner-${corner}`).join('');
 
+/** A ring draws the same few discs a hundred times in each rendering. */
+const paths = new Map<string, string>();
+const PATHS_MAX = 500;
+
 /** Returns the path of a node's disc around the origin, in the shape of its data centre. */
 export function discPath(radius: number, tint?: number): string {
   const corners = cornersOf(tint);
+  const key = `${radius} ${corners}`;
+  if (paths.size > PATHS_MAX) paths.clear();
+  const path = paths.get(key) ?? roundedSquare(radius, corners);
+  paths.set(key, path);
+  return path;
+}
+
+function roundedSquare(radius: number, corners: string): string {
   // All shapes have about the same area.
   const half = radius * (1 - 0.025 * corners.length);
   const arcs = [-1, 1, 1, -1].map((x, i) => {
