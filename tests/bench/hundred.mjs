@@ -69,7 +69,10 @@ export async function measure({ baseline, runs, site = dist }) {
   const folders = [resolve(baseline), resolve(site)];
   const visits = [[], []];
   for (let run = 0; run < runs; run++) {
-    for (const at of run % 2 ? [1, 0] : [0, 1]) visits[at].push(await visitSite(folders[at]));
+    for (const at of run % 2 ? [1, 0] : [0, 1]) {
+      visits[at].push(await visitSite(folders[at]));
+      console.error(folders[at], visits[at].at(-1));
+    }
   }
   return Object.keys(visits[0][0]).map((what) => {
     const [before, now] = visits.map((all) => all.map((one) => one[what]));

@@ -28,6 +28,8 @@ async function openShop(t, page) {
   await page.getByRole('button', { name: 'Add East in this tab' }).click();
   await page.getByTestId('sentence').getByText('East holds every cart.').waitFor();
   await healthy(page);
+  await page.locator('.task-menu summary').click();
+  await page.getByRole('button', { name: 'Kill a node' }).click();
 }
 
 /** Films the page in real time, because real nodes cannot be paused. Returns what ends the film. */
