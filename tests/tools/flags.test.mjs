@@ -31,7 +31,8 @@ test('what is unknown is refused with what is allowed', () => {
 
 test('a repository is a web address, and a token in it is not repeated', () => {
   const address = 'https://git.example/ann/playground';
-  for (const ending of ['', '/', '.git']) assert.equal(repositoryOf(address + ending), address);
+  for (const ending of ['', '/', '.git', '.git/'])
+    assert.equal(repositoryOf(address + ending), address);
   const allowed = 'allowed the web address of a repository, such as https://github.com/OWNER/NAME';
   const refused = (text, found = text) =>
     assert.throws(() => repositoryOf(text), {

@@ -24,9 +24,11 @@ test('a clone under a space and an accent builds, with both of Cargo’s folders
     npm_config_prefer_offline: 'true',
   };
   // Each command also starts the modules that it has built.
-  for (const script of ['wasm', 'build']) {
-    assert.equal(await status('npm', ['run', script], { cwd, env }), 0, `npm run ${script}`);
+  const repository = 'https://git.example/ann/playground';
+  for (const args of [['wasm'], ['build', '--', '--repository', repository]]) {
+    assert.equal(await status('npm', ['run', ...args], { cwd, env }), 0, `npm run ${args[0]}`);
   }
+  assert.ok(readFileSync(join(cwd, 'dist/index.html'), 'utf8').includes(`href="${repository}"`));
   const assets = join(cwd, 'dist/assets');
   const published = readdirSync(assets).map((name) => readFileSync(join(assets, name)));
   for (const { name } of modules) {

@@ -1,5 +1,5 @@
 import fc from 'fast-check';
-import { expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { writeLink } from '../engine/link';
 import { issueAddress } from './issue-address';
 
@@ -9,8 +9,11 @@ const SECRET = '5f0c9a7be3d14862a1b0c7d9e8f36452';
 const PLACE = '(src/data/ring.rs:35)';
 const LINK = `https://${HOST}/?live#${writeLink({ ring: 'teal', secret: SECRET, via: 'wss://node.example/ring' })}`;
 
+beforeEach(() => void vi.stubGlobal('location', new URL(LINK)));
+afterEach(() => void vi.unstubAllGlobals());
+
 function issue(what: string) {
-  const address = issueAddress(REPOSITORY, { what, build: 'Bq3_x-9Z' }, HOST);
+  const address = issueAddress(REPOSITORY, { what, build: 'Bq3_x-9Z' });
   const { searchParams } = new URL(address);
   return { address, ...(Object.fromEntries(searchParams) as Record<'title' | 'body', string>) };
 }

@@ -9,12 +9,12 @@ const MAX_TITLE = 80;
 /** An address, plain or percent-encoded; a field of a query or a fragment; or a ring's secret. */
 const PRIVATE = /:\/\/|%2F%2F|[?#&][\w-]+=|[\da-f]{32}/i;
 
-/** `host` is the page's, which an error may name without a scheme. */
 export function issueAddress(
   repository: string,
   { what, build }: Pick<Report, 'what' | 'build'>,
-  host: string,
 ): string {
+  // An error may name the page's host without a scheme.
+  const { host } = location;
   const isPrivate = (word: string) => PRIVATE.test(word) || (host !== '' && word.includes(host));
   // This comes first, because shortening could leave a part of a secret that no longer matches.
   const error = what.replace(/\S+/g, (word) => (isPrivate(word) ? '[removed]' : word));

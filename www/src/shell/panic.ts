@@ -55,7 +55,7 @@ export class PanicPanel {
   #issue(report: Report): TemplateResult | typeof nothing {
     const repository = repositoryOf(this.#app.ui);
     if (!repository) return nothing;
-    const link = repositoryLink(issueAddress(repository, report, location.host), 'Open an issue');
+    const link = repositoryLink(issueAddress(repository, report), 'Open an issue');
     return html`<p class="issue">${link} with only the build and the error. You can paste your
       scenario into it.</p>`;
   }

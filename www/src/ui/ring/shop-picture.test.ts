@@ -225,10 +225,11 @@ test('the key counts the hints in flight, and shows their arrow only while arrow
   expect(entryOf(17)).toMatchObject({ count: 34, icons: { length: 1 } });
 });
 
-test('a node that is still down does not count as running', async () => {
+test('a slow node counts as running, and one that is still down does not', async () => {
   const { run, play } = await watchedShop();
   await play(100, kill('E'), kill('K'));
   await play(10, restart('E'));
+  await play(10, { slow: { node: 'A', factor: 10 } });
   expect(runningEntry(run).count).toBe(11);
 });
 
