@@ -190,6 +190,21 @@ test('a link that both ends close at once is made again, unless they have replac
   }
 });
 
+test('after a notice of its termination, only observers still hear a worker', () =>
+  withBrowser(0, async (scheduler) => {
+    const worker = new Party(scheduler, 0, 'node', Channels, 0, { id: 5, earlier: [] });
+    const [node, observer, supervisor] = ['node', 'observer', 'supervisor'].map(
+      (role, i) => new Party(scheduler, i + 1, role, Channels, 0),
+    );
+    await scheduler.pass(100);
+    supervisor.thread.after(0, () => supervisor.channels.announceTermination(5));
+    worker.thread.after(50, () => {
+      for (const { wire } of worker.links) wire.send(Uint8Array.of(9));
+    });
+    await scheduler.pass(100);
+    expect([node.partners.includes(9), observer.partners.includes(9)]).toEqual([false, true]);
+  }));
+
 test('a party that has closed keeps no channel and no timer', () =>
   withBrowser(0, async (scheduler) => {
     const [one, other] = [0, 1].map((i) => new Party(scheduler, i, 'node', Channels, 0));

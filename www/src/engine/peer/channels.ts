@@ -119,7 +119,7 @@ export class Channels {
   }
 
   /**
-   * Lets the others stop posting to a terminated worker. They keep their links to it, so their
+   * Lets the other workers stop posting to a terminated one. They keep their links to it, so their
    * nodes learn of the failure only by the missing responses.
    */
   announceTermination(worker: number): void {
@@ -177,7 +177,8 @@ export class Channels {
     const [type, role = 0, from = 0, to, channel = 0] = fields;
     if (to !== EVERYBODY && to !== this.#id) return;
     if (type === TERMINATED) {
-      this.#partners.get(fields[FIELDS] ?? EVERYBODY)?.();
+      // The worker's acknowledgement of the kill may still be on its way to an observer.
+      if (this.#role === 'node') this.#partners.get(fields[FIELDS] ?? EVERYBODY)?.();
       return;
     }
     // An earlier worker that announces itself only now has missed its invitation.
