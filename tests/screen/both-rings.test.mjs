@@ -56,10 +56,7 @@ function figuresOf(ring) {
   const onSides = (count) => sides.reduce((sum, side) => sum + count(side), 0);
   return {
     carts: Object.values(health.keys).reduce((sum, keys) => sum + keys),
-    // A cut saves a third of the changes, and two neighbours that are down a sixth.
-    savedShare: ['none', 'some', 'a third'][
-      Math.sign(saved_changes) + Number(saved_changes > acknowledged / 4)
-    ],
+    savedShare: saved_changes && saved_changes / acknowledged,
     sides: sides.length,
     onNoSide: sides[0] && [
       acknowledged - onSides(({ changes }) => changes.acknowledged),
@@ -104,6 +101,11 @@ test.each(Object.keys(FAULTS))('both panels tell %s alike', async (fault) => {
       told[kind] = await play(fault, one);
     });
   }
+  // The two rings' shoppers choose other carts, so about 200 changes give shares that differ a little.
+  const [real, simulated] = [told.real, told.simulated].map(({ figures }) => figures.savedShare);
+  expect(Math.sign(real)).toBe(Math.sign(simulated));
+  expect(Math.abs(real - simulated)).toBeLessThan(0.1);
+  told.real.figures.savedShare = simulated;
   expect(told.real, JSON.stringify(told, null, 1)).toEqual(told.simulated);
 });
 

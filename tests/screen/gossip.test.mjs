@@ -4,6 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { flawsOf } from '../../www/src/features/gossip/claims.test-support';
 import { Player } from '../../www/src/features/gossip/player';
 import { olderNodes, sentenceOf } from '../../www/src/features/gossip/words';
+import { messagesIn } from '../stack/network.mjs';
 import { Page } from '../stack/page.mjs';
 import { loadModule } from '../stack/world.mjs';
 import { settingsOf, withVisit } from './visit.mjs';
@@ -51,7 +52,8 @@ async function watch(one) {
   const delivered = [];
   world.network.onDelivery = (receiver, data) => {
     const [id, at_ms] = [world.machine(receiver.name)?.id, performance.now()];
-    for (const it of framesIn(data)) if (it.to === id) delivered.push({ ...it, at_ms });
+    const frames = messagesIn(data).flatMap((message) => [...framesIn(message)]);
+    for (const it of frames) if (it.to === id) delivered.push({ ...it, at_ms });
   };
   const isCarried = ({ kind, subject }, { from, node, at_ms, number, means, caller }) =>
     delivered.some((it) => {

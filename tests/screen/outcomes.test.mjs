@@ -12,6 +12,9 @@ beforeAll(loadModule);
 
 const idOf = ({ clock, value } = {}) => JSON.stringify([clock, value]);
 
+/** A node numbers another's actors as it meets them, so one's `C~2` may be another's `C`. */
+const withoutActorNumbers = (id) => id.replaceAll(/~\d+/g, '');
+
 /** Returns those of a key's writes that some journal has. */
 function stored({ machines }, key, writes) {
   if (writes.length === 0) return [];
@@ -42,6 +45,9 @@ function record({ ring, world }, isLastWriteWins) {
     if (!isOk) return { is: 'reads.failed' };
     const writeOf = (version) =>
       cart.writes.find(({ id }) => id === idOf(version)) ??
+      cart.writes.findLast(
+        ({ id }) => withoutActorNumbers(id) === withoutActorNumbers(idOf(version)),
+      ) ??
       cart.writes.findLast((write) => write.value === version.value);
     cart.read = response.versions.flatMap((version) => [...writeOf(version).past]);
     const { length } = response.versions;

@@ -3,10 +3,15 @@
 import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { isEnvelope } from '../../www/shared/links/envelope';
 import { Links } from '../../www/shared/links/links';
+import { splitBatch } from '../../www/src/engine/peer/batch';
 
 const [CONNECTING, OPEN, CLOSED] = [0, 1, 3];
 /** Large values are filled with dots. */
 const PADDING = Buffer.alloc(64, '.');
+
+/** The first post on a channel may be a batch that begins with a hello. */
+export const messagesIn = (post) =>
+  String.fromCharCode(...post.subarray(4, 8)) === 'DYNH' ? splitBatch(post) : [post];
 
 /** What the wasm module needs of an `EventTarget`. It belongs to the thread that made it. */
 class Endpoint {
@@ -105,7 +110,10 @@ export class Network {
   carries(sender, receiver, data) {
     if (sender.name?.endsWith('/discovery')) return true;
     const isPacket = Peer.sender(data) !== undefined;
-    if (isPacket) this.onPacket(sender.thread, data, sender instanceof Socket);
+    const packets = isPacket
+      ? [data]
+      : messagesIn(data).filter((it) => Peer.sender(it) !== undefined);
+    for (const packet of packets) this.onPacket(sender.thread, packet, sender instanceof Socket);
     const { loss } = this;
     if (!loss || !(isPacket || isEnvelope(data))) return true;
     const isAffected = [sender, receiver].every(
