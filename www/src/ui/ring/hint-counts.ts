@@ -24,7 +24,13 @@ export interface HintCount extends Point, Size {
   suffix: string;
 }
 
-const fontSize = (g: Geometry): number => Math.max(11, Math.min(24, g.disc * 0.6));
+/** No word in the shop is smaller than this, though a figure may be. */
+const WORD_PX = 16;
+
+function fontSize({ disc }: Geometry): number {
+  const size = Math.max(11, Math.min(24, disc * 0.6));
+  return size > WORD_PX - 2 ? Math.max(WORD_PX, size) : size;
+}
 
 /** With `nameOf`, an envelope also names the node that all its hints are for, if there is room. */
 export function placeHints(
@@ -44,7 +50,7 @@ export function placeHints(
   return [...(g.dots ? [] : counts)].map(([holder, count]) => {
     const isIsolated = holder === g.isolated?.node;
     const hasFigure = room > 4.5 && !isIsolated;
-    const suffix = hasFigure ? suffixOf(holder) : '';
+    const suffix = hasFigure && size >= WORD_PX ? suffixOf(holder) : '';
     const width =
       size * (hasFigure ? 2.1 + 0.64 * String(count).length + 0.5 * suffix.length : 1.3);
     const height = size * (hasFigure ? 1.6 : 1);
