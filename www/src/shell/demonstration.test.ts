@@ -130,10 +130,11 @@ test('the picture of detection shows what its sentence counts, and a timeout', a
 });
 
 test('the last answer has a version from each side, and a merge that supersedes both', async () => {
-  const { app, press, ui, playback, session, state, demonstration } = await opened('conflict');
+  const { app, press, run, ui, playback, session, state, demonstration } = await opened('conflict');
   await press('Heal the partition');
   // The picture opens by itself once the run has ended.
-  while (!(await playback.advance(playback.limit)));
+  const end_ms = playback.limit;
+  while (run.frame.now < end_ms) await playback.advance(end_ms);
   await session.pull();
   await vi.waitUntil(() => state().startsWith('conflict answered'), 60_000);
   const [siblings, merge] = ui.stories.story.steps.map(({ comparison }) => comparison.rows);
@@ -159,6 +160,10 @@ test('the last answer has a version from each side, and a merge that supersedes 
   expect([descends(merged, one), descends(merged, other)]).toEqual([true, true]);
   expect(merged.items).toEqual(expect.arrayContaining([...one.items, ...other.items]));
   expect(demonstration.asked.ballot.step).toBe(9);
+  await ui.stories.leave();
+  // This is the sample of the stored format.
+  await ui.stories.reopen({ query: { is: 'merge' }, at_ms: 83_000, step: 1 });
+  expect(ui.stories.player.step.comparison.rows).toEqual(merge);
 });
 
 test('the table is offered until it has loaded, and a stored ending after it leads on', async () => {
