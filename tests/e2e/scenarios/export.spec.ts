@@ -1,7 +1,8 @@
 /** What people take along: the stage as a picture, the log for a spreadsheet and for a program. */
 
 import { expect, type Page, test } from '@playwright/test';
-import { Playground } from '../support/page';
+import sharp from 'sharp';
+import { face, Playground } from '../support/page';
 import { savedBy } from '../support/saved';
 
 const saved = async (page: Page, button: string): Promise<Buffer> =>
@@ -28,6 +29,29 @@ test('the ring is a drawing that stands alone, and the same in pixels', async ({
   expect(shown.letters).toEqual(expect.arrayContaining(['A', 'B', 'C', 'D', 'E', 'F']));
   expect(shown.names).not.toContain('foreignObject');
   expect(shown.letters).not.toContain('Send');
+});
+
+test('a saved picture shows how far a node has refilled', async ({ page }) => {
+  const ring = await Playground.open(page, '/?explore');
+  await face(page, (it) => it.seek(20_000));
+  await face(page, (it) => it.command({ crash: { node: 'E', disk: 'lose' } }));
+  await ring.advance(1000);
+  await face(page, (it) => it.command({ restart: { node: 'E' } }));
+  await ring.advance(100);
+  await expect(page.locator('.level:not(.is-high)')).toBeVisible();
+  await page.getByRole('button', { name: 'Share' }).click();
+  const png = await saved(page, 'Save the picture as PNG');
+  const { left, top, fill } = await page.locator('.level .vessel').evaluate((vessel) => {
+    const stage = (vessel.closest('#stage') as Element).getBoundingClientRect();
+    const { x, y, width, height } = vessel.getBoundingClientRect();
+    return {
+      left: Math.round(2 * (x + width / 2 - stage.x)),
+      top: Math.round(2 * (y + height / 6 - stage.y)),
+      fill: getComputedStyle(vessel).fill,
+    };
+  });
+  const pixel = await sharp(png).extract({ left, top, width: 1, height: 1 }).raw().toBuffer();
+  expect(`rgb(${pixel.subarray(0, 3).join(', ')})`).toBe(fill);
 });
 
 test('the log is saved with the names of nodes and what people wrote', async ({ page }) => {

@@ -138,9 +138,12 @@ export function drawRanges(g: Geometry, ranges: RecoveryScene['ranges']): SVGTem
 function drawLevel(g: Geometry, node: number, share: number, name: string): SVGTemplateResult {
   const r = g.disc;
   const outline = outlineOf(g, node);
+  // A saved picture keeps a clip that is an element, but not one that is a style.
+  const clip = `level-${share.toFixed(3)}`;
   const size = Math.max(11, r * Math.min(0.76, 1.8 / name.length));
   return svg`<g class="level ${share > 0.5 ? 'is-high' : ''} ${tintOf(node, g.tints)}" transform="translate(${pt(nodeAt(g, node))})">
-    <path class="vessel" d=${outline} /><path d=${outline} .style=${`clip-path:inset(${100 - 100 * share}% 0 0)`} />
+    <clipPath id=${clip} clipPathUnits="objectBoundingBox"><rect y=${1 - share} width="1" height="1" /></clipPath>
+    <path class="vessel" d=${outline} /><path d=${outline} clip-path="url(#${clip})" />
     <text translate="no" y=${size * 0.35} .style=${`font-size:${size}px`}>${name}</text></g>`;
 }
 
