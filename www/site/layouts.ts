@@ -114,7 +114,7 @@ ${body}
 /** Sends no Referer, which could carry what the reader has searched for. */
 function sourceLink(): string {
   const { SITE_REPOSITORY: href } = process.env;
-  return href ? `<a href="${escaped(href)}" rel="noreferrer">Source</a>` : '';
+  return href ? `<a href="${escaped(href)}" rel="noreferrer" target="_blank">Source</a>` : '';
 }
 
 function link(href: string, text: string, { permalink }: PageData): string {

@@ -56,7 +56,7 @@ test('the page and the manual link to a repository only if the build has one', (
   onTestFinished(() => void vi.unstubAllEnvs());
   expect(links()).toEqual([
     ['repository https://git.example/ann/playground'],
-    ['<a href="https://git.example/ann/playground" rel="noreferrer">Source</a>'],
+    ['<a href="https://git.example/ann/playground" rel="noreferrer" target="_blank">Source</a>'],
   ]);
 });
 

@@ -9,10 +9,9 @@ export function repositoryOf(ui: UiState): string | undefined {
   return document.querySelector<HTMLLinkElement>('link#repository')?.href;
 }
 
-/** Sends no Referer, which could carry the page's query. A sandboxed frame may not open tabs. */
-export function repositoryLink(href: string, text: string, look?: string): TemplateResult {
-  return html`<a class=${look ?? nothing} href=${href} rel="noreferrer"
-    target=${window === top ? '_blank' : nothing}>${text}</a>`;
+/** Sends no Referer, which could carry the page's query. Opens a tab, as GitHub refuses frames. */
+export function repositoryLink(href: string, text: string): TemplateResult {
+  return html`<a href=${href} rel="noreferrer" target="_blank">${text}</a>`;
 }
 
 export function sourceLink(ui: UiState): TemplateResult | typeof nothing {
