@@ -8,8 +8,12 @@ export function reveal(thing: Element | null | undefined): void {
       Number.parseFloat(getComputedStyle(box).scrollPaddingBottom) ||
       Number.parseFloat(getComputedStyle(thing).scrollMarginBottom) ||
       0;
-    box.scrollTop += past(inner.top - outer.top, inner.bottom - outer.bottom + covered);
-    box.scrollLeft += past(inner.left - outer.left, inner.right - outer.right);
+    // A presentation can be scaled, whereas scroll positions are not.
+    const scale = box.offsetWidth ? Math.round(outer.width) / box.offsetWidth : 1;
+    const offset = (side: 'top' | 'bottom' | 'left' | 'right'): number =>
+      (inner[side] - outer[side]) / scale;
+    box.scrollTop += past(offset('top'), offset('bottom') + covered);
+    box.scrollLeft += past(offset('left'), offset('right'));
     box = box === host ? null : ((box.parentElement ?? host ?? null) as HTMLElement | null);
   }
 }
