@@ -3,9 +3,8 @@
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';
 import { inRoot, pkg, wasmFile } from '../../tools/lib/paths.mjs';
-import { folder, Program, sleep } from '../edge/support/programs.mjs';
-import { freePort } from '../edge/support/ring.mjs';
-import { countsOf, difference, healthy, newPage, openShop } from './shop-page.mjs';
+import { sleep } from '../edge/support/programs.mjs';
+import { countsOf, difference, healthy, newPage, openShop, startEdgeRing } from './shop-page.mjs';
 import { withSite } from './site.mjs';
 
 const [RUNS, SEEDS] = [3, 20];
@@ -96,16 +95,8 @@ async function real(page, { begin, end }) {
 }
 
 async function openOnWorkerd(t, page, quorum) {
-  const flags = ['--port', `${await freePort()}`, '--data', folder(t), '--quorum', quorum];
-  const ring = ['--nodes', '12', '--zones', 'West,Central,East'];
-  const edge = new Program(t, process.execPath, [
-    inRoot('tools/run.mjs'),
-    'edge',
-    ...flags,
-    ...ring,
-  ]);
-  const [link] = await edge.said(/http\S+\?live\S+/, 300_000);
-  await page.goto(link);
+  const flags = ['--nodes', '12', '--zones', 'West,Central,East', '--quorum', quorum];
+  await page.goto(await startEdgeRing(t, flags));
   await page.locator('.shop-action', { hasText: 'Start the shoppers' }).click();
   await healthy(page);
 }

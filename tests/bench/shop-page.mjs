@@ -1,6 +1,18 @@
 // Opens the shop on real nodes for a benchmark, and reads its counts.
 
+import { inRoot } from '../../tools/lib/paths.mjs';
+import { folder, Program } from '../edge/support/programs.mjs';
+import { freePort } from '../edge/support/ring.mjs';
+
 const PATIENCE_MS = 180_000;
+
+/** Starts `npm run edge` with these flags until `t` ends, and returns the link to its ring. */
+export async function startEdgeRing(t, flags) {
+  const args = ['edge', '--port', `${await freePort()}`, '--data', folder(t), ...flags];
+  const edge = new Program(t, process.execPath, [inRoot('tools/run.mjs'), ...args]);
+  const [link] = await edge.said(/http\S+\?live\S+/, 300_000);
+  return link;
+}
 
 export async function newPage(browser, options = {}) {
   const page = await browser.newPage({ viewport: { width: 1366, height: 768 }, ...options });

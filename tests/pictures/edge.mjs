@@ -1,10 +1,7 @@
 // The README's animation: eight Durable Objects and four workers survive a kill.
 
-import { inRoot } from '../../tools/lib/paths.mjs';
 import { withCleanup } from '../bench/against.mjs';
-import { healthy } from '../bench/shop-page.mjs';
-import { folder, Program } from '../edge/support/programs.mjs';
-import { freePort } from '../edge/support/ring.mjs';
+import { healthy, startEdgeRing } from '../bench/shop-page.mjs';
 import { saveGif } from './save.mjs';
 
 const FRAME_MS = 140;
@@ -15,16 +12,8 @@ export const pictures = {
 };
 
 async function openShop(t, page) {
-  const flags = ['--port', `${await freePort()}`, '--data', folder(t)];
-  const ring = ['--nodes', '8', '--zones', 'West,Central'];
-  const edge = new Program(t, process.execPath, [
-    inRoot('tools/run.mjs'),
-    'edge',
-    ...flags,
-    ...ring,
-  ]);
-  const [link] = await edge.said(/http\S+\?live\S+/, 300_000);
-  await page.goto(link);
+  const flags = ['--nodes', '8', '--zones', 'West,Central'];
+  await page.goto(await startEdgeRing(t, flags));
   await page.getByRole('button', { name: 'Add East in this tab' }).click();
   await page.getByTestId('sentence').getByText('East holds every cart.').waitFor();
   await healthy(page);
