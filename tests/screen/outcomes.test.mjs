@@ -171,3 +171,24 @@ test.each(RINGS)('the counts equal the ledger (%s, %o)', (hosts, changes, expect
     expect(later.reads_after_loss).toBeGreaterThan(0);
   });
 });
+
+test('the counts restart at a disk loss, although the worker has reported it while it still ran', () =>
+  withVisit({ seed: 1, hosts: 'worker', settings: DEFAULT_SETTINGS }, async (one) => {
+    const { ring, commands, world } = one;
+    await one.run('shop', () => ring.startShoppers());
+    await world.scheduler.pass(4000);
+    const call = ring.reports.call.bind(ring.reports);
+    ring.reports.call = async (node, type, ...rest) => {
+      const result = await call(node, type, ...rest);
+      const isAwaitingTermination = type === 'report' && result.name === 'C' && result.node;
+      return isAwaitingTermination ? { ...result, killed: { isDiskLost: true } } : result;
+    };
+    await world.scheduler.pass(300);
+    expect(ring.health.situation().erased).toEqual([]);
+    const faultAt = performance.now();
+    await one.run('erase', () => commands.fault('C', 'lose-disk'));
+    await world.scheduler.pass(2000);
+    const { erased, report } = ring.health.situation();
+    expect(erased).toEqual(['C']);
+    expect(report.outcomes.from_ms).toBeGreaterThanOrEqual(faultAt);
+  }));

@@ -297,6 +297,8 @@ export class Reports {
     const isContinued = observed.report !== null;
     Object.assign(observed, { report, reportedAt: now, isSilent: false, runtime: report.runtime });
     this.faults.onReport(observed.id, report);
+    // A killed worker runs, with its journal, until its page has terminated it.
+    if (report.node) report.killed = null;
     if (report.killed?.isDiskLost && observed.key) observed.key = { ...observed.key, copies: [] };
     const { node, clients } = report;
     if (!node) return;
