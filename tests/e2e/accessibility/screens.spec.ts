@@ -2,7 +2,7 @@
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import { LAPTOP } from '../support/drawing';
-import { animations, setDefaultFontSize } from '../support/page';
+import { animations, face, Playground, setDefaultFontSize } from '../support/page';
 
 const boxOf = (part: Locator) => part.first().evaluate((it) => it.getBoundingClientRect().toJSON());
 const discOf = (page: Page) => boxOf(page.locator('.view [data-node] .disc'));
@@ -47,6 +47,25 @@ test('a larger font moves the causes below a partition’s rings @emulated', asy
     expect((await boxOf(page.locator('.causes'))).top).toBeGreaterThan(view.bottom);
     await expectStacked(page);
   }
+});
+
+test('a story’s key has room for a second line @emulated', async ({ page }) => {
+  await animations(page, 'skip');
+  const ring = await Playground.open(page, '/?explore');
+  await setDefaultFontSize(page, 24);
+  await face(page, (it) => it.seek(4000));
+  await face(page, (it) => it.command({ crash: { node: 'E' } }));
+  await ring.advance(7000);
+  await ring.button('Follow one write').click();
+  const entries = page.locator('.mark-key li');
+  const hasSecondLine: boolean[] = [];
+  for (const step of [1, 2, 3, 4]) {
+    await expect(page.locator('.story-count')).toHaveText(RegExp(`^\\s*${step}\\b`));
+    await expectStacked(page);
+    hasSecondLine.push((await boxOf(entries.last())).top >= (await boxOf(entries)).bottom - 2);
+    await page.keyboard.press('PageDown');
+  }
+  expect(hasSecondLine).toContain(true);
 });
 
 test('upright paper has the rings, their key and the sentence', async ({ page }) => {
