@@ -66,6 +66,12 @@ test('a node that joined during a partition is not said to be joining after the 
     expect(await world.scheduler.until(isJoining, 10_000, 20)).toBe(false);
   }));
 
+test('if a write needs every node, the main button offers one instead of a kill', () =>
+  withVisit({ ...DEFAULT_RING, settings: { ...settingsOf(0), n: 6, w: 6 } }, async (one) => {
+    await one.followMainButton();
+    expect(one.narration().action.do).toBe('add');
+  }));
+
 test('a failed write that repeats an old value is not taken for a loss', () => visit(21, {}));
 
 test.each(['kill', 'lose-disk'])('a removal that waits for refills can go on (%s)', (kind) =>

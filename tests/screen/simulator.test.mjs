@@ -176,3 +176,5 @@ test('the first minute says nothing false to random visitors', async () => {
   if (failures.length > 0) console.error(failures.slice(0, 12).join('\n\n'));
   expect(failures.length).toBe(0);
 });
+
+test('a write that timed out and is gone does not make the old cart unseen', () => visit(493, {}));

@@ -78,6 +78,8 @@ test.each<[string, object]>([
   ['button bob:B button', { is: 'siblings', count: 2, read: 'all', button: 'Add eggs' }],
   ['button bob:B peek:A', { is: 'siblings', count: 2, read: 'nothing', button: 'Read the cart' }],
   ['button other:A', { is: 'stored', bystanders: [], next: 'kill', button: 'Kill C' }],
+  ['button kill:DE', { is: 'stored', next: 'kill', button: 'Kill C' }],
+  ['button kill:DEF', { is: 'stored', next: 'nothing', button: 'Restart D' }],
   ['button kill:C', { is: 'replicas-down', nodes: ['C'], hasFallback: true, button: 'Add eggs' }],
   [
     'button kill:BC',

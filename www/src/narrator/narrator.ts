@@ -170,7 +170,7 @@ class Story {
     if (isSaved && usesNoFallback && cart.hints.length === 0) {
       return { statement: this.account(own), action: this.revival() ?? this.#next() };
     }
-    const hasFallback = up.some((name) => !cart.replicas.includes(name));
+    const hasFallback = this.#hasFallback;
     // In a ring of just N nodes, Ann also tries a write before the restart.
     const mayTry = (hasFallback || down.length === 1) && !isSaved;
     const kill = hasFallback && !other && this.#setting.killOf(node);
@@ -257,6 +257,13 @@ class Story {
       };
     }
     const node = nodes.findLast(mayKill);
+    // The next offer would only be to undo that kill.
+    if (node && !ending && !this.#triesWriteWithout(node)) {
+      return {
+        statement: { is: 'stored', nodes, bystanders, next: 'nothing' },
+        action: this.revival() ?? this.#next(),
+      };
+    }
     const next = ending ? 'nothing' : node ? 'kill' : 'refused';
     const kill =
       node && ({ do: 'kill', node, command: { crash: { node, disk: 'keep' } } } as const);
@@ -264,6 +271,16 @@ class Story {
       statement: { is: 'stored', nodes, bystanders, next },
       action: ending ?? (kill || this.#next()),
     };
+  }
+
+  get #hasFallback(): boolean {
+    return this.#up.some((name) => !this.#cart.replicas.includes(name));
+  }
+
+  /** Whether `outage` would let Ann write after a kill of this replica. */
+  #triesWriteWithout(node: string): boolean {
+    const via = this.#via(this.#up.filter((name) => name !== node));
+    return via !== undefined && (this.#hasFallback || this.#down.length === 0);
   }
 
   /** Says why the replicas do not all store one version, which Ann has seen. */
@@ -289,7 +306,7 @@ class Story {
       const read = this.#mustRead() ? 'nothing' : cart.isSeen ? 'all' : 'some';
       return { is: 'siblings', count: newest.length, read };
     }
-    if (this.#mustRead()) return { is: 'unseen' };
+    if (this.#mustRead() && !cart.isSeen) return { is: 'unseen' };
     return stale.length > 0 ? { is: 'stale', nodes: stale } : undefined;
   }
 
