@@ -24,6 +24,8 @@ const PUT = { put: 'colour' };
 /** Real nodes are checked this often, so their panel may lag by as much. */
 const CHECK_MS = 1500;
 const SAMPLE_MS = 200;
+/** The most hints that one node gains or delivers between two checks. */
+const UNREPORTED_MAX = 5;
 
 /** Returns the letters that are the subject of a phrase. */
 function subjectsOf(text, phrase) {
@@ -32,6 +34,8 @@ function subjectsOf(text, phrase) {
 }
 
 const sorted = (names) => [...new Set(names)].sort();
+const sum = (numbers) => numbers.reduce((total, it) => total + it, 0);
+const hasRecovered = (situation) => ['Healthy', 'Recovered'].includes(headline(situation).word);
 
 class Visitor {
   /** The faults since the ring was last seen to have recovered. */
@@ -42,9 +46,20 @@ class Visitor {
   isCut = false;
   slowed = new Set();
   #progress = { done: 0, total: 0 };
+  /** The fault whose command has not returned yet. */
+  #issued;
 
   constructor(one) {
     Object.assign(this, one);
+    // Real nodes can finish a recovery between the panel's last update and the next fault.
+    this.beforeUpdate?.((situation) => {
+      if (this.#issued && hasRecovered(situation)) this.#beginAccount([this.#issued]);
+    });
+  }
+
+  #beginAccount(faults) {
+    this.faults = faults;
+    this.#progress = { done: 0, total: 0 };
   }
 
   get situation() {
@@ -75,6 +90,7 @@ class Visitor {
     await this.run(() =>
       put ? this.shop.keyForm.client.send('put', put, 'red') : this.shop.act([command]),
     );
+    this.#issued = undefined;
     if (ms > 0) await this.wait(ms);
   }
 
@@ -84,11 +100,9 @@ class Visitor {
       (cut && 'split') ||
       (slow && 'slowed down') ||
       (leave && '(was|were) removed');
-    if (phrase && ['Healthy', 'Recovered'].includes(headline(this.situation).word)) {
-      this.faults = [];
-      this.#progress = { done: 0, total: 0 };
-    }
-    if (phrase) this.faults.push({ phrase, node: (crash ?? slow ?? leave)?.node });
+    if (phrase && hasRecovered(this.situation)) this.#beginAccount([]);
+    this.#issued = phrase && { phrase, node: (crash ?? slow ?? leave)?.node };
+    if (phrase) this.faults.push(this.#issued);
     if (crash?.disk === 'lose') this.empty.add(crash.node);
     if (restart) this.empty.delete(restart.node);
     if (leave) this.removed.add(leave.node);
@@ -174,12 +188,26 @@ class Visitor {
     expect([east.name, west.hints + east.hints]).toEqual(['East', report.health.hints]);
   }
 
+  /** Returns how many hints each killed real node has gained since its last report. */
+  #unreported() {
+    const { report, name: nameOf, live } = this.situation;
+    const killed = live ? this.nodes().filter(({ isUp }) => !isUp) : [];
+    return killed
+      .filter(({ name }) => !this.empty.has(name))
+      .map(({ name, hints }) => {
+        const reported = report.hints.filter(({ holder }) => nameOf(holder) === name);
+        return hints.length - sum(reported.map(({ count }) => count));
+      });
+  }
+
   /** Stops the shoppers, and undoes every fault with the buttons. Returns the last step's text. */
   async finish() {
     await this.run(this.stopShoppers);
     await this.wait(3000);
     const { report, ring } = this.situation;
-    expect(report.health.hints).toBe(this.stored().length);
+    const unreported = this.#unreported();
+    for (const count of unreported) expect(Math.abs(count)).toBeLessThanOrEqual(UNREPORTED_MAX);
+    expect(report.health.hints + sum(unreported)).toBe(this.stored().length);
     const targets = this.down;
     const isTarget = (node) => targets.includes(ring.nodes[node]?.name);
     const waiting = targets.flatMap((node) => this.stored(node)).length;
@@ -192,8 +220,9 @@ class Visitor {
       await this.wait(1000);
     expect([headline(this.situation).word, this.stored()]).toEqual(['Recovered', []]);
     this.#checkCauses();
+    const delivered = hintsFor(this.situation.report, isTarget).done - before;
     if (this.removed.size === 0)
-      expect(hintsFor(this.situation.report, isTarget).done - before).toBe(waiting);
+      expect(Math.abs(delivered - waiting)).toBeLessThanOrEqual(sum(unreported.map(Math.abs)));
     const { title, details } = this.steps.at(-1);
     return `${title}: ${details.join('; ')}`;
   }

@@ -36,6 +36,14 @@ export const SHOPS = {
         view: one.ring.run,
         panels: one.panels,
         player: one.ring.recovery,
+        beforeUpdate(listener) {
+          const { health } = one.ring;
+          const onMembers = health.onMembers.bind(health);
+          health.onMembers = (members) => {
+            listener(health.situation());
+            onMembers(members);
+          };
+        },
         pass: (ms) => one.world.scheduler.pass(ms),
         run: (act) => one.run('act', act),
         stopShoppers: () => one.ring.shoppers.stop(),
