@@ -44,8 +44,9 @@ test('a click among a thousand dots means the nearest one, and in the dial none'
   }
   await page.keyboard.press('Escape');
   // Beside a dot, where nothing is drawn; the rows are further from each other than that.
-  const box = await ring.node('M').locator('.dot').boundingBox();
-  if (!box) throw new Error('node M is not drawn');
+  // Playwright's own box of a path has a margin for mitred corners.
+  const dot = ring.node('M').locator('.dot');
+  const box = await dot.evaluate((it) => it.getBoundingClientRect().toJSON());
   await page.mouse.click(box.x + box.width / 2, box.y + box.height + 2);
   await expect(chosen).toHaveText('Node M');
   const dial = await page.locator('.ring .dial').boundingBox();
