@@ -45,7 +45,7 @@ async function joins(context: BrowserContext, ring: string, members: readonly Me
   await tab.put('cart:ann', 'milk');
   for (const member of members) expect(await member.get('cart:ann')).toBe('200 milk');
   await last.put('cart:bob', 'bread');
-  await tab.get('cart:bob', /has the value:\s+bread\s+metadata content-type=\S+\s+vector clock/);
+  await tab.get('cart:bob', /has the value:\s+bread\s+metadata content-type: \S+\s+vector clock/);
   const had = await tab.stored();
 
   // Closed; the others go on without it.

@@ -7,6 +7,9 @@ import { expectRelease, settled, test, without } from '../support/deployments';
 import { Live, SLOW } from '../support/live';
 import { animations, face, showView } from '../support/page';
 
+// Two workers would build the release in the same folder at once.
+test.describe.configure({ mode: 'default' });
+
 test.beforeAll(() => {
   test.setTimeout(0);
   releasedSite();
