@@ -72,6 +72,14 @@ test('if a write needs every node, the main button offers one instead of a kill'
     expect(one.narration().action.do).toBe('add');
   }));
 
+test('if the only fallback node is down, the main button restarts it before it kills a replica', () =>
+  withVisit({ ...DEFAULT_RING, settings: { ...settingsOf(0), n: 5 } }, async (one) => {
+    await one.followMainButton();
+    await one.run('kill F', () => one.commands.fault('F', 'kill'));
+    await one.world.scheduler.pass(3_000);
+    expect(one.narration().action).toMatchObject({ do: 'restart', node: 'F' });
+  }));
+
 test('a failed write that repeats an old value is not taken for a loss', () => visit(21, {}));
 
 test.each(['kill', 'lose-disk'])('a removal that waits for refills can go on (%s)', (kind) =>

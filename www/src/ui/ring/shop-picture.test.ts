@@ -222,6 +222,9 @@ test('the key counts the hints in flight, and shows their arrow only while arrow
     return picture({ recovery: { ...RECOVERY, flights } }).key.at(-1);
   };
   expect(entryOf(2)).toMatchObject({ count: 4, text: 'of them in flight' });
+  const all = picture().hints.reduce((sum, { count }) => sum + count, 0);
+  const { key } = picture({ recovery: { ...RECOVERY, flights: [{ ...FLIGHT, count: all }] } });
+  expect(key.at(-1)).toMatchObject({ count: all, text: 'of them in flight' });
   expect(entryOf(16)).toMatchObject({ count: 32, text: 'in flight', icons: { length: 2 } });
   expect(entryOf(17)).toMatchObject({ count: 34, icons: { length: 1 } });
 });
