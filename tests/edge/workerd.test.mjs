@@ -137,7 +137,17 @@ test('the runtime is killed under load, and starts again with all it acknowledge
     await curl.over;
     assert.match(curl.out, /20[04]$/, line);
   }
+  const socket = `ws://127.0.0.1:${port}/nodes/C/rings/edge/socket`;
+  const { observer, node } = await observe(t, socket, secret);
+  await observer.call(node, 'fault', { kind: 'kill' });
   assert.deepEqual(await second.stop(), { code: 0, signal: null });
+
+  // A node that is still killed does not keep the others from starting.
+  const third = await begin();
+  assert.deepEqual(third.out.match(/Node . is down: [^,]+/g), [
+    'Node C is down: the node was killed',
+  ]);
+  assert.equal((await clients[0].get('greeting')).text, 'hello');
 });
 
 test('a Node process joins a ring of objects, and each serves what the other got', async (t) => {

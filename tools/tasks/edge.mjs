@@ -201,7 +201,10 @@ async function founded(address, secret, nodes) {
   for (const name of nodes) {
     const response = await asked(`${address}/nodes/${name}/rings/${RING}`, headers, name);
     const said = await response.text();
-    if (!response.ok) throw new Trouble(`Node ${name} failed to start: ${said}`);
+    // A kill outlasts the server. Such a node has opened its journal, and will serve again.
+    if (response.status === 503 && response.headers.has('Retry-After'))
+      console.log(`Node ${name} is down: ${JSON.parse(said).error}.`);
+    else if (!response.ok) throw new Trouble(`Node ${name} failed to start: ${said}`);
   }
 }
 
