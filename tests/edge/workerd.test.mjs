@@ -137,9 +137,12 @@ test('the runtime is killed under load, and starts again with all it acknowledge
     await curl.over;
     assert.match(curl.out, /20[04]$/, line);
   }
-  const socket = `ws://127.0.0.1:${port}/nodes/C/rings/edge/socket`;
-  const { observer, node } = await observe(t, socket, secret);
-  await observer.call(node, 'fault', { kind: 'kill' });
+  const inject = async (name, kind) => {
+    const socket = `ws://127.0.0.1:${port}/nodes/${name}/rings/edge/socket`;
+    const { observer, node } = await observe(t, socket, secret);
+    await observer.call(node, 'fault', { kind });
+  };
+  await inject('C', 'kill');
   assert.deepEqual(await second.stop(), { code: 0, signal: null });
 
   // A node that is still killed does not keep the others from starting.
@@ -148,6 +151,14 @@ test('the runtime is killed under load, and starts again with all it acknowledge
     'Node C is down: the node was killed',
   ]);
   assert.equal((await clients[0].get('greeting')).text, 'hello');
+
+  // Nor does it keep them from founding the ring again, if it has lost its disk like them.
+  for (const name of NODES) await inject(name, 'lose-disk');
+  for (const name of 'AB') await inject(name, 'restart');
+  await third.stop();
+  await begin();
+  await inject('C', 'restart');
+  for (const client of clients) await client.whole(3);
 });
 
 test('a Node process joins a ring of objects, and each serves what the other got', async (t) => {

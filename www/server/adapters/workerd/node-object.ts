@@ -106,7 +106,8 @@ export class NodeObject extends DurableObject<Env> {
     if (pathname === AWAKE_PATH) {
       this.#schedule.adopt(Number(searchParams.get('until')));
       const host = await this.#started();
-      return Response.json({ isMember: host.isMember() || host.isKilled() });
+      const mayKnowRing = host.isKilled() && !this.#storedFaults()?.killed?.isDiskLost;
+      return Response.json({ isMember: host.isMember() || mayKnowRing });
     }
     if (pathname === SETTINGS_PATH) return Response.json(await this.#ringSettings());
     if (pathname === PING_PATH) {
