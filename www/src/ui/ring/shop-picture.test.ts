@@ -209,7 +209,7 @@ test('the key of a recovery counts the running nodes, and says who holds a hint'
 });
 
 test('the key counts the hints in flight, and shows their arrow only while arrows are drawn', async () => {
-  const { play, picture } = await watchedShop();
+  const { run, play, picture } = await watchedShop();
   await play(8000, kill('E'));
   await play(10, restart('E'));
   const entryOf = (links: number) => {
@@ -227,6 +227,8 @@ test('the key counts the hints in flight, and shows their arrow only while arrow
   expect(key.at(-1)).toMatchObject({ count: all, text: 'of them in flight' });
   expect(entryOf(16)).toMatchObject({ count: 32, text: 'in flight', icons: { length: 2 } });
   expect(entryOf(17)).toMatchObject({ count: 34, icons: { length: 1 } });
+  run.snap.health.health.hints = 1;
+  expect(picture({ recovery: RECOVERY }).key.at(-1)).toMatchObject({ count: 1, text: 'in flight' });
 });
 
 test('a slow node counts as running, and one that is still down does not', async () => {
