@@ -27,6 +27,12 @@ export function face(shown: () => App | undefined): Playground {
   /** An act is done once, to the run that stands there when it can be done. */
   const act = async <T>(deed: (app: App) => T | Promise<T>): Promise<T> =>
     deed(await ask((app) => app));
+  /** Ends a reader's detour first, because its run lacks the lesson's later requests. */
+  const advance = <T>(action: (app: App) => Promise<T>): Promise<T> =>
+    act(async (app) => {
+      await app.guide.detour?.end();
+      return action(app);
+    });
   return {
     get ready() {
       const ready = ask(() => {});
@@ -36,9 +42,9 @@ export function face(shown: () => App | undefined): Playground {
     },
     load: (scenario) => act((app) => app.actions.load(scenario as ScenarioJson | string)),
     command: (command) => act((app) => app.actions.command(command)),
-    seek: (ms) => act((app) => app.playback.seek(ms)),
+    seek: (ms) => advance((app) => app.playback.seek(ms)),
     run: () =>
-      act(async ({ ui, playback }) => {
+      advance(async ({ ui, playback }) => {
         await ui.recovery?.leave();
         playback.play();
       }),
@@ -48,10 +54,11 @@ export function face(shown: () => App | undefined): Playground {
         if (excursions.isEndedBy('command')) await excursions.end();
         return playback.beats.next();
       }),
-    step: (kind) => act((app) => app.playback.step(kind)),
+    step: (kind) => advance((app) => app.playback.step(kind)),
     state: () => ask((app) => app.session.ask('state', {})),
     digest: () => ask((app) => app.session.ask('digest', {})),
-    scenario: () => ask((app) => app.session.ask('scenario', {})),
+    scenario: () =>
+      ask((app) => app.excursions.present?.script?.scenario ?? app.session.ask('scenario', {})),
   };
 }
 

@@ -21,7 +21,7 @@ export interface KeptRun {
   /** So many lines of its script came with it; the others are people's acts. */
   given: number;
   at_ms: number;
-  /** Tells apart the events at that time. Only a link has it. */
+  /** Tells apart the events at that time. Only a link has it, or a run stored during a detour. */
   digest?: string;
   /** How far it has been played, where that is further. */
   end_ms?: number;
