@@ -7,6 +7,8 @@ import { savedBy } from '../support/saved';
 /** A put while one of its nodes is down, paused in the middle of what follows. */
 async function story(page: Page): Promise<Playground> {
   const ring = await Playground.open(page);
+  // The ring has played until the pause, on a slow machine beyond the moment of the link.
+  await face(page, (face) => face.seek(0));
   await face(page, (face) => face.command({ crash: { node: 'C', disk: 'keep' } }));
   await ring.put('milk', 'A');
   await face(page, (face) => face.seek(123.456789));
