@@ -44,3 +44,11 @@ test('run plays the lesson’s own run', async () => {
   expect([app.guide.detour, app.playback.player.playing]).toEqual([null, true]);
   expect((await playground.state()).nodes.A.state).toBe('up');
 });
+
+test('a seek leaves a replay without first returning to the present', async () => {
+  const { app, playground } = await opened({ isOnDetour: false });
+  const endings = [];
+  await app.excursions.begin({ kind: 'replay', close: (ending) => void endings.push(ending) });
+  await playground.seek(1030);
+  expect(endings).toEqual(['seek']);
+});
