@@ -233,4 +233,11 @@ api! {
         pub key: Option<Value>,
         pub hint_for: Option<u32>,
     }
+
+    /// A message of a request or a handoff, inside a packet.
+    pub struct PacketMessage {
+        /// The same id as in the events that it causes.
+        pub exchange: String,
+        pub message: TracedMessage,
+    }
 }

@@ -57,6 +57,18 @@ pub(crate) struct Hop {
     pub hint_for: Option<NodeId>,
 }
 
+impl Hop {
+    pub fn new(peer: NodeId, kind: u8, message: &Message) -> Hop {
+        let (key, hint_for) = match message {
+            Message::Store { key, stands_in_for, .. }
+            | Message::Fetch { key, stands_in_for, .. } => (Some(key.clone()), *stands_in_for),
+            Message::Repair { key, .. } | Message::Handoff { key, .. } => (Some(key.clone()), None),
+            _ => (None, None),
+        };
+        Hop { peer, kind, key, hint_for }
+    }
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) enum Detail {
     /// `content` is `None` for a get.
@@ -290,13 +302,7 @@ impl Trace {
     }
 
     fn hop(&self, peer: NodeId, message: &Message) -> Hop {
-        let (key, hint_for) = match message {
-            Message::Store { key, stands_in_for, .. }
-            | Message::Fetch { key, stands_in_for, .. } => (Some(key.clone()), *stands_in_for),
-            Message::Repair { key, .. } | Message::Handoff { key, .. } => (Some(key.clone()), None),
-            _ => (None, None),
-        };
-        Hop { peer, kind: (self.kind_of)(message), key, hint_for }
+        Hop::new(peer, (self.kind_of)(message), message)
     }
 
     fn push(&mut self, at: Instant, exchange: Option<Exchange>, detail: Detail) {
@@ -349,7 +355,7 @@ fn shortened(content: &Content) -> Content {
     Content { value: value[..end].into(), metadata: Vec::new(), is_tombstone: content.is_tombstone }
 }
 
-fn exchange_of(message: &Message) -> Option<Exchange> {
+pub(crate) fn exchange_of(message: &Message) -> Option<Exchange> {
     match message {
         Message::Handoff { request, .. } | Message::HandedOver { request, .. } => {
             Some(Exchange::Handoff(*request))

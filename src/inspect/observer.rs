@@ -3,22 +3,23 @@
 use base64ct::{Base64Unpadded, Encoding as _};
 
 use crate::api::observer::{
-    FlagOrWord, KeyReport, NodeReport, Receipt, ReportedCopy, ReportedVersion, ReportedView,
-    RingSettings, TraceDetail, TraceEvent, TracedMessage,
+    FlagOrWord, KeyReport, NodeReport, PacketMessage, Receipt, ReportedCopy, ReportedVersion,
+    ReportedView, RingSettings, TraceDetail, TraceEvent, TracedMessage,
 };
 use crate::api::{Membership, OpKind, Outcome};
 use crate::base::blob::Key;
+use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::data::version::{Causality, Clock, Content, Dot, Version, Versioning};
 use crate::describe::kind::MessageKind;
 use crate::describe::notice::{Names, of_notice};
 use crate::describe::versions::version;
 use crate::host::Host;
-use crate::host::trace::{Detail, Event, Excerpt, Exchange, Hop};
+use crate::host::trace::{Detail, Event, Excerpt, Exchange, Hop, exchange_of};
 use crate::inspect::peer::PeerView;
 use crate::protocol::message::Notice;
 use crate::protocol::modes::ReadRepair;
-use crate::wire::FORMAT_VERSION;
+use crate::wire::{self, FORMAT_VERSION};
 
 /// What an observer wants to know.
 pub(crate) struct Query<'q> {
@@ -130,13 +131,7 @@ impl PeerView<'_> {
     }
 
     fn trace_event(&self, event: &Event) -> TraceEvent {
-        let own = self.host.id().0;
-        let exchange = event.exchange.map(|exchange| match exchange {
-            Exchange::Request(id) => format!("request {id}"),
-            Exchange::Refusal(id) => format!("request {own:x}/{id}"),
-            Exchange::Handoff(id) => format!("handoff {id}"),
-            Exchange::Repair(id) => format!("repair {own:x}/{id}"),
-        });
+        let exchange = event.exchange.map(|exchange| exchange_name(exchange, self.host.id()));
         let detail = self.trace_detail(&event.detail);
         TraceEvent { id: event.id, at_ms: event.at.as_ms_f64(), exchange, detail }
     }
@@ -188,6 +183,30 @@ impl PeerView<'_> {
                 }
             }
         }
+    }
+}
+
+/// Describes the messages of requests and handoffs in a packet, and skips all others.
+pub(crate) fn describe_packet(packet: &[u8]) -> Vec<PacketMessage> {
+    let mut messages = Vec::new();
+    let mut rest = packet;
+    while let Ok((header, body, after)) = wire::split(rest) {
+        rest = after;
+        let Ok(decoded) = wire::decode_body(body) else { continue };
+        let Some(exchange) = exchange_of(&decoded) else { continue };
+        let hop = Hop::new(header.to, MessageKind::of(&decoded) as u8, &decoded);
+        let exchange = exchange_name(exchange, header.from);
+        messages.push(PacketMessage { exchange, message: message(&hop) });
+    }
+    messages
+}
+
+fn exchange_name(exchange: Exchange, NodeId(own): NodeId) -> String {
+    match exchange {
+        Exchange::Request(id) => format!("request {id}"),
+        Exchange::Refusal(id) => format!("request {own:x}/{id}"),
+        Exchange::Handoff(id) => format!("handoff {id}"),
+        Exchange::Repair(id) => format!("repair {own:x}/{id}"),
     }
 }
 

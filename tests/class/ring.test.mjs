@@ -4,6 +4,7 @@ import { beforeAll, expect, test, vi } from 'vitest';
 import * as peer from '../../www/pkg/dynamo_peer.js';
 import { packetReader } from '../../www/server/classroom/room-reader';
 import { presenterPass } from '../../www/server/classroom/tokens';
+import { StoppableClock } from '../../www/shared/host/clock';
 import { passIn } from '../../www/shared/room-texts';
 import { readLink } from '../../www/src/engine/link';
 import { startNode } from '../../www/src/engine/peer/worker-node';
@@ -37,6 +38,7 @@ async function join(hall, { code, key }, roundTripMs) {
   const [name, pass] = await hall.do(tab, () => new Promise(enter));
   const scope = {
     journal: new Disk(hall.scheduler),
+    clock: new StoppableClock(),
     defer: (turn) => setTimeout(turn, 0),
     send() {},
   };

@@ -2,6 +2,7 @@
 // imitated here. The hosts, the supervisors and the nodes are the product's.
 
 import { Peer } from '../../www/pkg/dynamo_peer.js';
+import { StoppableClock } from '../../www/shared/host/clock';
 import { PeerHost } from '../../www/shared/host/peerhost';
 import { dial } from '../../www/src/engine/peer/socket';
 import { Supervisor } from '../../www/src/engine/peer/supervisor';
@@ -120,8 +121,14 @@ class Machine {
 
   /** Calls the host from outside. The timers that this sets belong to the host's thread. */
   inspect(work) {
-    this.world.scheduler.current = this.thread;
-    return work(this.host);
+    const { scheduler } = this.world;
+    const { running } = scheduler;
+    Object.assign(scheduler, { current: this.thread, running: this.thread });
+    try {
+      return work(this.host);
+    } finally {
+      scheduler.running = running;
+    }
   }
 
   adopt(host, thread) {
@@ -253,7 +260,7 @@ export function workerClass(world) {
   return class Worker {
     #page = world.scheduler.current;
     #thread = new Thread(world.scheduler, 'worker');
-    #host;
+    #node;
 
     postMessage({ id, call, args }) {
       const fail = (error) => world.scheduler.fail(`a worker failed to ${call}: ${error.stack}`);
@@ -263,7 +270,8 @@ export function workerClass(world) {
 
     #calls = {
       start: (options) => this.#start(world.worker(options.name), options),
-      stop: async () => this.#host?.stop(),
+      hold: async (command) => this.#node.hold.run(command),
+      stop: async () => this.#node?.host.stop(),
       erase: ({ names }) => world.machine(names[0]).disk.cut(0),
       list: async () => {
         const workers = world.machines.filter(({ runtime }) => runtime === 'worker');
@@ -285,9 +293,11 @@ export function workerClass(world) {
       this.#page.cleanups.add(() => this.terminate());
       machine.thread = Object.assign(this.#thread, { name: machine.name });
       const { disk: journal, onTrap } = machine;
-      const { host } = await startNode(options, { journal, defer, onTrap, send: this.#send });
+      const clock = new StoppableClock(world.scheduler.realNow);
+      this.#thread.clock = clock;
+      this.#node = await startNode(options, { journal, clock, defer, onTrap, send: this.#send });
+      const { host } = this.#node;
       machine.adopt(host, this.#thread);
-      this.#host = host;
       return { id: host.id };
     }
 

@@ -12,6 +12,8 @@ export class Scheduler {
   clock = createClock(EPOCH, Infinity);
   /** The thread whose code is running. */
   current = null;
+  /** The same, but null once the test itself has the control again. */
+  running = null;
   /** What the product has thrown or the checks have found. The first entry fails the run. */
   violations = [];
   threads = new Set();
@@ -23,6 +25,9 @@ export class Scheduler {
   get now() {
     return this.clock.now - EPOCH;
   }
+
+  /** What `performance.now` returns in a thread whose clock has never stopped. */
+  realNow = () => this.now + 1;
 
   /** Returns replacements for the platform's clocks and sources of randomness. */
   globals() {
@@ -43,7 +48,7 @@ export class Scheduler {
       [globalThis, 'setInterval', (work, ms) => this.current.every(ms, work)],
       [globalThis, 'clearInterval', (timer) => timer?.cancel()],
       [Date, 'now', () => clock.now],
-      [performance, 'now', () => this.now + 1],
+      [performance, 'now', () => this.running?.clock?.now() ?? this.realNow()],
       [crypto, 'getRandomValues', getRandomValues],
       [Math, 'random', random],
     ];
@@ -55,6 +60,7 @@ export class Scheduler {
 
   async pass(ms) {
     await this.clock.tickAsync(ms);
+    this.running = null;
     if (this.violations.length > 0) throw new Error(this.violations[0]);
   }
 
@@ -83,6 +89,8 @@ export class Thread {
   isEnded = false;
   isPaused = false;
   timers = 0;
+  /** A worker has a clock of its own, which a hold stops. */
+  clock = null;
   /** What happens when the thread ends. Its sockets and channels are closed after that. */
   cleanups = new Set();
   endpoints = new Set();
@@ -153,15 +161,15 @@ export class Thread {
   end() {
     if (this.isEnded) return;
     this.isEnded = true;
-    const caller = this.scheduler.current;
+    const { current, running } = this.scheduler;
     for (const cleanup of this.cleanups) this.#enter(cleanup);
     for (const endpoint of this.endpoints) this.#enter(() => endpoint.release());
-    this.scheduler.current = caller;
+    Object.assign(this.scheduler, { current, running });
     this.scheduler.threads.delete(this);
   }
 
   #enter(work) {
-    this.scheduler.current = this;
+    Object.assign(this.scheduler, { current: this, running: this });
     try {
       work();
     } catch (error) {

@@ -5,7 +5,7 @@ use wasm_bindgen::prelude::*;
 use super::Peer;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
-use crate::inspect::observer::{Query, dot_of, newest, watch};
+use crate::inspect::observer::{Query, describe_packet, dot_of, newest, watch};
 use crate::inspect::peer::PeerView;
 use crate::wasm::{clock, said, to_js};
 use crate::wire;
@@ -35,6 +35,12 @@ impl Peer {
     #[wasm_bindgen(js_name = followGossip, unchecked_return_type = "GossipReport")]
     pub fn follow_gossip(&mut self, about: u32, from_event: f64) -> Result<JsValue, JsError> {
         to_js(&self.host.follow_gossip(clock::now().monotonic, NodeId(about), from_event as u64))
+    }
+
+    /// Describes the messages of requests and handoffs in a packet. Background work has none.
+    #[wasm_bindgen(unchecked_return_type = "PacketMessage[]")]
+    pub fn describe(packet: &[u8]) -> Result<JsValue, JsError> {
+        to_js(&describe_packet(packet))
     }
 
     /// Returns the settings that all nodes of the ring must share.

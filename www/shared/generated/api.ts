@@ -1386,6 +1386,17 @@ export interface Packet {
 }
 
 /**
+ * A message of a request or a handoff, inside a packet.
+ */
+export interface PacketMessage {
+    /**
+     * The same id as in the events that it causes.
+     */
+    exchange: string;
+    message: TracedMessage;
+}
+
+/**
  * The page's writes that no longer exist, as in a `HealthReport`.
  */
 export interface PageLosses {

@@ -7,6 +7,7 @@
  */
 
 import type { Append, Dial, Peer, Pumped, Reply } from '../peer.ts';
+import { REAL_TIME, type Timers } from './clock.ts';
 
 export type DrivenPeer = Pick<
   Peer,
@@ -39,6 +40,8 @@ export interface DriverOptions {
   peer: DrivenPeer;
   journal: JournalWriter;
   transport: Transport;
+  /** The timers of the node's clock, if that can stop. */
+  clock?: Timers;
   /** The connected nodes to join through while the node is not a member. */
   seeds(): readonly number[];
   /** How long to wait for one seed before trying the next. */
@@ -59,7 +62,7 @@ export interface DriverOptions {
 
 export class Driver {
   readonly #options: DriverOptions;
-  #timer: ReturnType<typeof setTimeout> | null = null;
+  #cancelWakeUp: (() => void) | null = null;
   #joinTimer: ReturnType<typeof setTimeout> | null = null;
   /** Watches the append in flight, or waits to repeat one. */
   #appendTimer: ReturnType<typeof setTimeout> | null = null;
@@ -76,6 +79,11 @@ export class Driver {
 
   get isAppending(): boolean {
     return this.#appending !== null;
+  }
+
+  /** Whether nothing will happen until the next input or timer. */
+  get isIdle(): boolean {
+    return !this.#isScheduled && !this.isAppending;
   }
 
   get isStalled(): boolean {
@@ -112,7 +120,8 @@ export class Driver {
   /** Makes no further call to the `Peer`. Resolves when the append in flight has ended. */
   async stop(): Promise<void> {
     this.#isStopped = true;
-    const timers = [this.#timer, this.#joinTimer, this.#appendTimer];
+    this.#cancelWakeUp?.();
+    const timers = [this.#joinTimer, this.#appendTimer];
     for (const timer of timers) if (timer) clearTimeout(timer);
     await this.#appending;
   }
@@ -194,13 +203,14 @@ export class Driver {
   }
 
   #setTimer(ms: number | null): void {
-    if (this.#timer) clearTimeout(this.#timer);
+    const { clock = REAL_TIME } = this.#options;
+    this.#cancelWakeUp?.();
     if (ms === null) return;
     const expire = () => {
       this.#isTimerDue = true;
       this.schedule();
     };
-    this.#timer = setTimeout(expire, Math.max(0, Math.ceil(ms)));
+    this.#cancelWakeUp = clock.after(Math.max(0, Math.ceil(ms)), expire);
   }
 
   #guard(work: () => void): void {

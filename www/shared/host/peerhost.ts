@@ -30,6 +30,15 @@ export interface Journal extends JournalWriter, JournalReader {
   setAside?(): Promise<string>;
 }
 
+/** Sees a node's traffic, and may keep its packets back. Only the worker of a page has one. */
+export interface Gate {
+  /** Returns true if it has taken the packet, to send it later. */
+  detains(to: number, packet: Uint8Array): boolean;
+  /** Called before the node receives a packet, and before it obeys an observer. */
+  onPacket(packet: Uint8Array): void;
+  onObserver(id: number): void;
+}
+
 export interface HostOptions extends AgentOptions {
   ring: string;
   /** `mayFound` is false after the node has lost its disk in a ring with other members. */
@@ -37,6 +46,7 @@ export interface HostOptions extends AgentOptions {
   packets: Pick<PeerClass, 'route' | 'sender'>;
   journal: Journal;
   connect: Connect;
+  gate?: Gate;
   /** Whom to keep a link to whatever the ring says. */
   targets: readonly Target[];
   /** The module is of no more use: only a new process or object helps. */
@@ -85,7 +95,7 @@ export class PeerHost {
   /** The node's id. */
   id = 0;
   readonly #options: HostOptions;
-  readonly #requests = new Requests();
+  readonly #requests: Requests;
   readonly #refusals: Refusals;
   #faults!: Faults;
   #agent!: Agent;
@@ -113,6 +123,7 @@ export class PeerHost {
     this.ring = options.ring;
     this.#formerMembers = options.formerMembers ?? [];
     this.#formerZones = options.formerZones;
+    this.#requests = new Requests(options.clock);
     this.#refusals = new Refusals(options.log);
     this.operator = new Operator({
       call: (work) => this.#call(work),
@@ -139,7 +150,7 @@ export class PeerHost {
   }
 
   #linkOwner(): LinkOwner {
-    const { packets, secret, onTaken } = this.#options;
+    const { packets, secret, onTaken, gate } = this.#options;
     const undialled = new Undialled();
     return {
       isReady: () => this.#peer !== null,
@@ -148,9 +159,15 @@ export class PeerHost {
       greet: (bytes) => this.#call((peer) => peer.greet(bytes)),
       route: (packet) => packets.route(packet),
       sender: (packet) => packets.sender(packet),
-      receive: (packet) => this.#call((peer) => peer.receive(packet)),
+      receive: (packet) => {
+        gate?.onPacket(packet);
+        this.#call((peer) => peer.receive(packet));
+      },
       greetObserver: (hello) => checkObserverHello(hello, secret),
-      envelope: (bytes, link) => this.#agent.receive(bytes, link),
+      envelope: (bytes, link) => {
+        if (link.observer !== null) gate?.onObserver(link.observer);
+        this.#agent.receive(bytes, link);
+      },
       relayed: (node) => this.#tellOnce(undialled.onRelayed(node, this.#dials)),
       linked: (node) => {
         undialled.onLinked(node);
@@ -255,6 +272,11 @@ export class PeerHost {
     return this.#driver?.isAppending || this.#requests.size > 0 || this.operator.isBusy;
   }
 
+  /** Whether the node runs, and has finished its work on all inputs so far. */
+  isIdle(): boolean {
+    return this.isRunning() && !this.isKilled() && (this.#driver?.isIdle ?? false);
+  }
+
   put(key: Uint8Array, value: Uint8Array, metadata: Record<string, string>, how: RequestOptions) {
     const text = JSON.stringify(metadata);
     return this.#request(
@@ -354,7 +376,7 @@ export class PeerHost {
   }
 
   #run(peer: Peer): void {
-    const { journal, log, defer = afterArrivals, stallMs = STALL_MS } = this.#options;
+    const { journal, log, clock, gate, defer = afterArrivals, stallMs = STALL_MS } = this.#options;
     this.#peer = peer;
     this.#incarnation = Math.random();
     this.#startedAt = Date.now();
@@ -367,8 +389,9 @@ export class PeerHost {
     this.#driver = new Driver({
       peer,
       journal,
+      clock,
       transport: {
-        send: (to, packet) => this.links.send(to, packet),
+        send: (to, packet) => gate?.detains(to, packet) || this.links.send(to, packet),
         dial: (members) => this.#want(members),
       },
       seeds: () => this.#seeds(),

@@ -1,15 +1,21 @@
 /** The client requests for which a host is waiting on its node. */
 
 import type { Reply } from '../peer.ts';
+import { REAL_TIME, type Timers } from './clock.ts';
 
 export const REQUESTS_MAX = 1_024;
 /** The node itself replies long before. This is for one that does not. */
 const DEFAULT_TIMEOUT_MS = 60_000;
 
-type Pending = { resolve: (reply: Reply) => void; timer: ReturnType<typeof setTimeout> };
+type Pending = { resolve: (reply: Reply) => void; cancelTimer: () => void };
 
 export class Requests {
   readonly #pending = new Map<number, Pending>();
+  readonly #clock: Timers;
+
+  constructor(clock = REAL_TIME) {
+    this.#clock = clock;
+  }
 
   get size(): number {
     return this.#pending.size;
@@ -20,7 +26,7 @@ export class Requests {
     const ms = timeoutMs || DEFAULT_TIMEOUT_MS;
     const expire = () => this.settle(failed(request, `no response within ${ms} ms`, false));
     return new Promise((resolve) => {
-      this.#pending.set(request, { resolve, timer: setTimeout(expire, ms) });
+      this.#pending.set(request, { resolve, cancelTimer: this.#clock.after(ms, expire) });
     });
   }
 
@@ -28,7 +34,7 @@ export class Requests {
     const pending = this.#pending.get(reply.request);
     if (!pending) return;
     this.#pending.delete(reply.request);
-    clearTimeout(pending.timer);
+    pending.cancelTimer();
     pending.resolve(reply);
   }
 

@@ -59,6 +59,12 @@ export class Connection {
   }
 }
 
+/** The packets of nodes that have entered and left one end of a link. */
+export interface PacketCounts {
+  sent: number;
+  received: number;
+}
+
 export class Link extends Connection {
   /** Known once the other side has been greeted, and has its name for itself. */
   node: number | null = null;
@@ -73,6 +79,7 @@ export class Link extends Connection {
   readonly target: Target | null;
   /** What was said over this link of the process at this end. */
   readonly own: Life;
+  readonly packets: PacketCounts = { sent: 0, received: 0 };
   readonly buckets = new Buckets(RATE);
   readonly congestion = new Congestion((bytes) => this.wire.send(bytes));
   budget = new Budget(UNDERWAY_BYTES_MAX);

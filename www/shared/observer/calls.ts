@@ -1,5 +1,6 @@
 /** The commands that an observer or a node has sent, until their results arrive. */
 
+import { REAL_TIME, type Timers } from '../host/clock.ts';
 import { decodeEnvelope, type Envelope, encodeEnvelope } from '../links/envelope.ts';
 import { PACKET_BYTES_MAX } from '../links/link.ts';
 import { type Commands, decodeBody, encodeBody, type Result } from './protocol.ts';
@@ -11,6 +12,8 @@ export class NoResponse extends Error {}
 export interface Route extends Pick<Envelope, 'to' | 'from' | 'observer'> {
   send(bytes: Uint8Array): void;
   timeoutMs: number;
+  /** Measures the timeout. By default, real time does. */
+  clock?: Timers;
 }
 
 const PENDING_MAX = 1_024;
@@ -23,7 +26,7 @@ export class Calls {
   call<K extends keyof Commands>(
     type: K,
     args: Commands[K]['in'],
-    { send, timeoutMs, ...header }: Route,
+    { send, timeoutMs, clock = REAL_TIME, ...header }: Route,
   ): Promise<Commands[K]['out']> {
     return new Promise((resolve, reject) => {
       const id = this.#nextId++;
@@ -32,13 +35,13 @@ export class Calls {
       if (bytes.length > PACKET_BYTES_MAX) throw new Error('the request is too large');
       if (this.#pending.size >= PENDING_MAX) throw new Error('too many requests are pending');
       const settle = (result: Result | null) => {
-        clearTimeout(timer);
+        cancelTimer();
         this.#pending.delete(id);
         if (!result) reject(new NoResponse('the node did not respond'));
         else if ('error' in result) reject(new Error(result.error));
         else resolve(result.value as Commands[K]['out']);
       };
-      const timer = setTimeout(settle, timeoutMs, null);
+      const cancelTimer = clock.after(timeoutMs, () => settle(null));
       this.#pending.set(id, settle);
       send(bytes);
     });

@@ -1,5 +1,6 @@
 /** The observer's end of the protocol. It links to nodes as a node does, but is not a member. */
 
+import type { Timers } from '../host/clock.ts';
 import { observerHello, readWelcome } from '../links/envelope.ts';
 import { type Connect, Links, NO_NODE } from '../links/links.ts';
 import { Calls } from './calls.ts';
@@ -18,6 +19,7 @@ export interface CallOptions {
   /** The linked node that forwards the command. By default, the node itself. */
   gateway?: number;
   timeoutMs?: number;
+  clock?: Timers;
 }
 
 const TIMEOUT_MS = 10_000;
@@ -32,7 +34,7 @@ export function addressesBeside(address: string, reports: readonly (Report | nul
 
 export class Observer {
   readonly links: Links;
-  readonly #id = crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
+  readonly id = crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
   readonly #calls = new Calls();
 
   constructor({ secret, connect, onLink, onRefusal }: ObserverOptions) {
@@ -40,7 +42,7 @@ export class Observer {
       {
         ...NO_NODE,
         isReady: () => true,
-        hello: () => observerHello(this.#id, secret),
+        hello: () => observerHello(this.id, secret),
         greet: readWelcome,
         envelope: (bytes) => this.#calls.onResult(bytes),
         linked: onLink,
@@ -55,10 +57,10 @@ export class Observer {
     node: number,
     type: K,
     args: Commands[K]['in'],
-    { gateway = node, timeoutMs = TIMEOUT_MS }: CallOptions = {},
+    { gateway = node, timeoutMs = TIMEOUT_MS, clock }: CallOptions = {},
   ): Promise<Commands[K]['out']> {
     const send = (bytes: Uint8Array) => this.links.sendEnvelope(gateway, bytes, false);
-    return this.#calls.call(type, args, { to: node, from: 0, observer: 0, send, timeoutMs });
+    return this.#calls.call(type, args, { to: node, from: 0, observer: 0, send, timeoutMs, clock });
   }
 
   close(): void {

@@ -6,6 +6,7 @@ import type { NodeZones } from '../../../shared/zones';
 import type { RingLink } from '../link';
 import type { PeerState } from '../types';
 import type { Neighbours } from './channels';
+import type { HoldBreak, HoldCommand, HoldParties, HoldStatus } from './hold';
 
 export interface NodeOptions {
   link: RingLink;
@@ -32,6 +33,8 @@ export interface NodeOptions {
   /** The worker sends `linked` once it has links to this many nodes. */
   expectedLinks?: number;
   neighbours?: Neighbours;
+  /** Makes the node start held. */
+  heldBy?: HoldParties;
 }
 
 export type StoreKind = 'opfs' | 'indexeddb';
@@ -55,6 +58,7 @@ export interface Started {
 export interface WorkerCalls {
   start: { in: NodeOptions & { module: WebAssembly.Module }; out: Started };
   state: { in: null; out: PeerState | null };
+  hold: { in: HoldCommand; out: HoldStatus };
   /** Stops the node, and responds once any append to its journal has ended. */
   stop: { in: null; out: null };
   /** Lists the ring's nodes that have a journal in this browser. */
@@ -72,6 +76,7 @@ export type WorkerCall = {
 export type WorkerEvent =
   | { event: 'faults'; state: FaultState; members: string[]; zones?: NodeZones }
   | { event: 'linked' }
+  | { event: 'hold-broken'; reason: HoldBreak }
   | { event: 'log'; line: string }
   /** The node cannot go on, and its worker has to be terminated. */
   | { event: 'fatal'; reason: string };

@@ -1,5 +1,6 @@
 /** Polls the nodes of a ring as an observer, and keeps the latest report of each. */
 
+import type { Timers } from '../../../shared/host/clock';
 import type { Target } from '../../../shared/links/dialler';
 import { addressesBeside, Observer } from '../../../shared/observer/observer';
 import type { Commands, Report, ReportQuery, Runtime } from '../../../shared/observer/protocol';
@@ -119,6 +120,11 @@ export class Reports {
     this.#tick();
   }
 
+  /** The id by which the nodes know this observer. */
+  get observerId(): number {
+    return this.#observer.id;
+  }
+
   /** The time between two polls while anything happens. */
   get intervalMs(): number {
     const shortest = (1000 * this.nodes.size) / POLLS_PER_SECOND;
@@ -164,18 +170,25 @@ export class Reports {
     type: K,
     args: Commands[K]['in'],
     timeoutMs?: number,
+    clock?: Timers,
   ): Promise<Commands[K]['out']> {
     if (type !== 'report' && type !== 'probe') this.#wake();
-    return this.#observer.call(node, type, args, { gateway: this.#gateway(node), timeoutMs });
+    const gateway = this.#gateway(node);
+    return this.#observer.call(node, type, args, { gateway, timeoutMs, clock });
   }
 
   /** Polls now. Resolves when all nodes have reported, or those that do so promptly. */
   async refresh(): Promise<void> {
-    const again = (node: number) =>
-      Promise.resolve(this.#polls.get(node)).then(() => this.#poll(node));
     const prompt = this.#targets().filter((node) => !this.nodes.get(node)?.isSilent);
     const late = new Promise((resolve) => setTimeout(resolve, REFRESH_MS));
-    await Promise.race([Promise.all(prompt.map(again)), late]);
+    await Promise.race([this.pollAgain(prompt), late]);
+  }
+
+  /** Resolves when each of these nodes has answered a poll that begins after this call, or failed to. */
+  async pollAgain(nodes: readonly number[]): Promise<void> {
+    const again = (node: number) =>
+      Promise.resolve(this.#polls.get(node)).then(() => this.#poll(node));
+    await Promise.all(nodes.map(again));
   }
 
   stop(): void {

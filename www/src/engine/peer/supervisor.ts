@@ -10,6 +10,7 @@ import { type FaultState, Faults } from '../../../shared/observer/faults';
 import type { NodeZones } from '../../../shared/zones';
 import type { PeerState } from '../types';
 import { Channels, randomId } from './channels';
+import type { HoldBreak, HoldCommand, HoldParties, HoldStatus } from './hold';
 import type { NodeOptions, Started, WorkerEvent } from './messages';
 import { peerModule } from './module';
 import { NodeWorker, TIMEOUT_SECONDS } from './node-worker';
@@ -21,6 +22,9 @@ export interface SupervisorEvents {
   /** The node has stopped for good, or could not be restarted. */
   failed(reason: string): void;
 }
+
+/** A node without a worker is down, or about to have one. */
+export type NodeHoldStatus = HoldStatus | { is: 'down' | 'starting' };
 
 /** This must be well below the time that another window waits for the node's lock. */
 const SHUT_DOWN_MS = 500;
@@ -38,6 +42,9 @@ export class Supervisor {
   /** Stops answering for the killed node. */
   #stopStandingIn: (() => void) | null = null;
   #isStopped = false;
+  #life: 'starting' | 'up' | 'down' = 'starting';
+  /** The hold that the node is part of. It outlasts a kill, so that the next worker starts held. */
+  #hold: { parties: HoldParties; onBreak(reason: HoldBreak): void } | null = null;
 
   /** The nodes of one tab share a `queue`. */
   constructor(options: NodeOptions, events: SupervisorEvents, queue = new StartQueue()) {
@@ -60,6 +67,19 @@ export class Supervisor {
     return (await this.#worker?.call('state', null).catch(() => null)) ?? null;
   }
 
+  /** `onBreak` is called if the worker ends the hold by itself. */
+  beginHold(parties: HoldParties, onBreak: (reason: HoldBreak) => void): Promise<NodeHoldStatus> {
+    this.#hold = { parties, onBreak };
+    return this.hold({ do: 'begin', parties });
+  }
+
+  async hold(command: HoldCommand): Promise<NodeHoldStatus> {
+    if (command.do === 'end') this.#hold = null;
+    if (this.#life !== 'up') return { is: this.#life };
+    // The call fails only if the worker is terminated first.
+    return (await this.#worker?.call('hold', command).catch(() => null)) ?? { is: 'down' };
+  }
+
   stop(): void {
     this.#isStopped = true;
     this.#terminate();
@@ -78,6 +98,7 @@ export class Supervisor {
   #terminate(): void {
     this.#worker?.terminate();
     this.#worker = null;
+    this.#life = 'down';
     this.#turn?.leave();
   }
 
@@ -92,17 +113,23 @@ export class Supervisor {
     if (this.#isStopped) throw new Error('the node was stopped before it could start');
     const worker = new NodeWorker(this.#onEvent);
     this.#worker = worker;
+    const hold = this.#hold;
     this.started = await worker.callWithin(TIMEOUT_SECONDS.start, 'start', {
       ...options,
       expectedLinks,
       neighbours: { id, earlier },
+      heldBy: hold?.parties,
       module: await peerModule(),
     });
+    if (this.#worker !== worker) return;
+    this.#life = 'up';
+    if (hold && hold !== this.#hold) await worker.call('hold', { do: 'end' }).catch(() => null);
   }
 
   #onEvent = (event: WorkerEvent): void => {
     if (event.event === 'log') this.#events.log(event.line);
     else if (event.event === 'linked') this.#turn?.onLinked();
+    else if (event.event === 'hold-broken') this.#hold?.onBreak(event.reason);
     else if (event.event === 'fatal') this.#fail(event.reason);
     else if (event.state.killed) {
       this.#terminate();
@@ -122,9 +149,12 @@ export class Supervisor {
     let state = killed;
     const faults: Faults = new Faults(
       {
-        kill: () => undefined,
+        kill: () => {
+          this.#life = 'down';
+        },
         erase: async () => void (await NodeWorker.once('erase', { link, names: [name] })),
         restart: () => {
+          this.#life = 'starting';
           // In a task of its own, so that the observer's acknowledgement leaves first.
           setTimeout(() => {
             if (faults.isKilled || this.#stopStandingIn !== stop) return;

@@ -1,6 +1,7 @@
 /** The node inside a worker: its host, its links, and what it tells its supervisor. */
 
 import { Peer } from '../../../pkg/dynamo_peer.js';
+import type { StoppableClock } from '../../../shared/host/clock';
 import { type HostOptions, PeerHost } from '../../../shared/host/peerhost';
 import type { FaultState } from '../../../shared/observer/faults';
 import type { PeerClass, PeerOptions } from '../../../shared/peer';
@@ -8,6 +9,7 @@ import { zonesOfNodes } from '../../../shared/zones';
 import { classCodeOf } from '../link';
 import type { PeerState } from '../types';
 import { Channels } from './channels';
+import { Hold } from './hold';
 import type { NodeOptions, WorkerEvent } from './messages';
 import { dial, dialWithin } from './socket';
 
@@ -25,11 +27,14 @@ const CLASS_SILENCE_MS = 10_000;
 
 /** What the worker provides to its node. */
 export interface WorkerScope extends Pick<HostOptions, 'journal' | 'defer' | 'onTrap'> {
+  /** The clock that the module reads. */
+  clock: StoppableClock;
   send(event: WorkerEvent): void;
 }
 
 export interface WorkerNode {
   host: PeerHost;
+  hold: Hold;
   /** Returns everything that the node stores, or null while it is not running. */
   state(): PeerState | null;
 }
@@ -77,8 +82,11 @@ export async function startNode(options: NodeOptions, scope: WorkerScope): Promi
     expectedLinks = undefined;
     send({ event: 'linked' });
   };
+  const hold = new Hold(scope.clock, (reason) => send({ event: 'hold-broken', reason }));
+  if (options.heldBy) hold.run({ do: 'begin', parties: options.heldBy });
   const host: PeerHost = await PeerHost.start({
     ...platform,
+    gate: hold,
     ring,
     secret,
     name,
@@ -102,7 +110,8 @@ export async function startNode(options: NodeOptions, scope: WorkerScope): Promi
     onLinked: reportLinks,
     log: (line) => send({ event: 'log', line }),
   });
+  hold.attach(host);
   new Channels(link, 'node', host.links, options.neighbours);
   reportLinks();
-  return { host, state: () => (host.isRunning() && peer ? peer.state() : null) };
+  return { host, hold, state: () => (host.isRunning() && peer ? peer.state() : null) };
 }

@@ -4,6 +4,7 @@
  */
 
 import init from '../../../pkg/dynamo_peer.js';
+import { StoppableClock } from '../../../shared/host/clock';
 import type { Journal as HostJournal } from '../../../shared/host/peerhost';
 import type { RingLink } from '../link';
 import { trapText, unstartedText } from '../trap';
@@ -15,6 +16,10 @@ import { inWords, unlistedText } from './refused';
 import { startNode, type WorkerNode } from './worker-node';
 
 const send = (message: WorkerMessage): void => self.postMessage(message);
+
+// The module takes its monotonic time from `performance.now`, and a hold must be able to stop that.
+const clock = new StoppableClock(performance.now.bind(performance));
+performance.now = clock.now;
 
 let node: WorkerNode | null = null;
 let panic = '';
@@ -40,6 +45,7 @@ async function start(options: WorkerCalls['start']['in']): Promise<Started> {
   const [{ journal, ...kinds }, { memory }] = await Promise.all([opening, loaded]);
   node = await startNode(options, {
     journal,
+    clock,
     defer: nextTask(),
     onTrap: (error) => fail(trapText(error as Error, panic, memory)),
     send,
@@ -128,6 +134,7 @@ const HANDLERS: {
 } = {
   start,
   state: async () => node?.state() ?? null,
+  hold: async (command) => node?.hold.run(command) ?? { is: 'running' },
   async stop() {
     await node?.host.stop();
     return null;

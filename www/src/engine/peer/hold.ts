@@ -1,0 +1,172 @@
+/**
+ * Holds the node of a worker between messages, at the request of the page that runs it.
+ *
+ *                 begin
+ *    running ────────────▶ held ──▶ release   some of the waiting packets leave
+ *       ▲                   │   ──▶ advance   the clock moves, and due timers run
+ *       └───────────────────┘
+ *         end, the lease expires, the queue is full, or a stranger makes contact
+ *
+ * While the node is held, its clock stands still, and the packets of requests and handoffs wait.
+ * Background packets pass, so that no node suspects another when the clocks advance. The node
+ * cannot tell a hold from a fast network. The end of a hold loses nothing: all packets leave.
+ */
+
+import { Peer } from '../../../pkg/dynamo_peer.js';
+import type { PacketMessage } from '../../../shared/generated/api';
+import { KEY_BYTES_MAX } from '../../../shared/generated/limits';
+import type { StoppableClock } from '../../../shared/host/clock';
+import type { Gate, PeerHost } from '../../../shared/host/peerhost';
+import type { PacketCounts } from '../../../shared/links/link';
+
+/** The ids of those who take part in a hold. Everybody else is a stranger. */
+export interface HoldParties {
+  observer: number;
+  nodes: number[];
+}
+
+/** Every command but `end` renews the lease. */
+export type HoldCommand =
+  | { do: 'begin'; parties: HoldParties }
+  | { do: 'renew' | 'end' }
+  | { do: 'release'; packets: number[] }
+  | { do: 'advance'; ms: number };
+
+export interface WaitingPacket {
+  id: number;
+  to: number;
+  messages: PacketMessage[];
+}
+
+export interface HeldStatus {
+  is: 'held';
+  /** Whether the node will do nothing until a packet arrives, or its clock advances. */
+  isIdle: boolean;
+  waiting: WaitingPacket[];
+  nextTimerMs: number;
+  /** For each linked node. */
+  counts: Record<number, PacketCounts>;
+}
+
+export type HoldStatus = HeldStatus | { is: 'running' };
+
+/** Why a worker has ended a hold by itself. */
+export type HoldBreak = 'lease' | 'overflow' | 'stranger';
+
+interface Held {
+  is: 'held';
+  parties: HoldParties;
+  queue: (WaitingPacket & { bytes: Uint8Array })[];
+  lease?: ReturnType<typeof setTimeout>;
+  /** When the hold last gave the node an input, by the wall clock. */
+  inputAt: number;
+}
+
+export const LEASE_MS = 10_000;
+/** A request has at most a few packets for each replica. */
+export const QUEUE_MAX = 128;
+/** An observer that is watching polls more often than this. */
+const WATCHING_MS = 3_000;
+/** With a lease added, this is well below the minute after which a node assumes a suspension. */
+const INPUT_MS = 20_000;
+
+export class Hold implements Gate {
+  readonly #clock: StoppableClock;
+  readonly #onBreak: (reason: HoldBreak) => void;
+  #host: PeerHost | undefined;
+  #state: { is: 'running' } | Held = { is: 'running' };
+  #nextPacket = 0;
+  /** The observer that was heard last, and when another was heard before it. */
+  #observed = { by: -1, at: -Infinity, byOtherAt: -Infinity };
+
+  constructor(clock: StoppableClock, onBreak: (reason: HoldBreak) => void) {
+    this.#clock = clock;
+    this.#onBreak = onBreak;
+  }
+
+  /** A hold may begin before the host exists, so that a restarted node never runs freely. */
+  attach(host: PeerHost): void {
+    this.#host = host;
+  }
+
+  run(command: HoldCommand): HoldStatus {
+    if (command.do === 'begin') this.#begin(command.parties);
+    else if (command.do === 'end') this.#end();
+    const state = this.#state;
+    if (state.is === 'running') return state;
+    this.#renew(state);
+    if (command.do === 'release') this.#release(state, ({ id }) => command.packets.includes(id));
+    else if (command.do === 'advance') this.#clock.advance(command.ms);
+    return {
+      is: 'held',
+      isIdle: this.#host?.isIdle() ?? false,
+      waiting: state.queue.map(({ id, to, messages }) => ({ id, to, messages })),
+      nextTimerMs: this.#clock.nextTimerMs,
+      counts: this.#host?.links.packetCounts() ?? {},
+    };
+  }
+
+  detains(to: number, bytes: Uint8Array): boolean {
+    const state = this.#state;
+    if (state.is === 'running') return false;
+    const messages = Peer.describe(bytes);
+    if (messages.length === 0) return false;
+    if (state.queue.length === QUEUE_MAX) {
+      this.#break('overflow');
+      return false;
+    }
+    state.queue.push({ id: this.#nextPacket++, to, messages, bytes });
+    return true;
+  }
+
+  onPacket(bytes: Uint8Array): void {
+    if (this.#state.is === 'running') return;
+    if (!this.#state.parties.nodes.includes(Peer.sender(bytes) ?? -1)) this.#break('stranger');
+  }
+
+  onObserver(id: number): void {
+    const { by, at, byOtherAt } = this.#observed;
+    this.#observed = { by: id, at: Date.now(), byOtherAt: by === id ? byOtherAt : at };
+    if (this.#state.is === 'held' && id !== this.#state.parties.observer) this.#break('stranger');
+  }
+
+  /** It refuses while a stranger is watching, whose next poll would end the hold anyway. */
+  #begin(parties: HoldParties): void {
+    const { by, at, byOtherAt } = this.#observed;
+    const strangerAt = by === parties.observer ? byOtherAt : at;
+    if (this.#state.is === 'held' || Date.now() < strangerAt + WATCHING_MS) return;
+    this.#state = { is: 'held', parties, queue: [], inputAt: Date.now() };
+    this.#clock.stop();
+  }
+
+  #renew(state: Held): void {
+    clearTimeout(state.lease);
+    state.lease = setTimeout(() => this.#break('lease'), LEASE_MS);
+    if (Date.now() < state.inputAt + INPUT_MS) return;
+    state.inputAt = Date.now();
+    // The wall clock runs on. After a long gap between two inputs, the node would assume that its
+    // machine had been suspended, and defer its read repairs. It refuses this read at once.
+    const tooLong = new Uint8Array(KEY_BYTES_MAX + 1);
+    void this.#host?.get(tooLong, { context: '', r: 0, w: 0, timeoutMs: 0 });
+  }
+
+  #release(state: Held, isChosen: (packet: WaitingPacket) => boolean): void {
+    const chosen = state.queue.filter(isChosen);
+    state.queue = state.queue.filter((packet) => !isChosen(packet));
+    for (const { to, bytes } of chosen) this.#host?.links.send(to, bytes);
+  }
+
+  #end(): void {
+    const state = this.#state;
+    if (state.is === 'running') return;
+    this.#state = { is: 'running' };
+    clearTimeout(state.lease);
+    this.#release(state, () => true);
+    this.#clock.resume();
+  }
+
+  #break(reason: HoldBreak): void {
+    this.#end();
+    this.#onBreak(reason);
+  }
+}
