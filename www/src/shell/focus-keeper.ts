@@ -1,5 +1,7 @@
 /** Gives the focus a new place when a render removes, hides or disables the control that had it. */
 
+import { PauseFocus } from './pause-focus';
+
 /** A feature that moves the focus itself has done so by then. */
 const GRACE_MS = 50;
 
@@ -16,11 +18,13 @@ export class FocusKeeper {
   /** The latest button that has opened a form or a panel. */
   #opener: Focusable | null = null;
   #timer: ReturnType<typeof setTimeout> | undefined;
+  readonly #pause: PauseFocus;
 
   constructor(
     private readonly root: ShadowRoot,
     signal: AbortSignal,
   ) {
+    this.#pause = new PauseFocus(root, signal);
     const focused = (event: Event) => {
       const path = event.composedPath();
       this.#path = path.slice(0, path.indexOf(root)) as Focusable[];
@@ -30,12 +34,17 @@ export class FocusKeeper {
         (target as Element).closest<Focusable>('button[aria-expanded]') ?? this.#opener;
     };
     root.addEventListener('focusin', focused, { signal });
-    root.addEventListener('focusout', this.check, { signal });
+    root.addEventListener('focusout', this.#schedule, { signal });
     root.addEventListener('click', clicked, { signal, capture: true });
   }
 
   /** Call it after each render. */
-  check = (): void => {
+  check(): void {
+    this.#pause.rendered();
+    this.#schedule();
+  }
+
+  #schedule = (): void => {
     if (this.#path.length > 0) this.#timer ??= setTimeout(() => this.#restore(), GRACE_MS);
   };
 

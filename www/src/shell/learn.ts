@@ -33,6 +33,8 @@ export function learnMode(parts: Parts): Mode {
     clicker: () => ({
       next: isFirstMinute(app) ? firstMinute.next : () => app.ui.guard(pressNext(app)),
     }),
+    shortcut: ({ key, onButton, typing }) =>
+      isFirstMinute(app) && key === ' ' && !onButton && !typing ? firstMinute.toggle : null,
     screen: () => ({
       look: 'learn',
       header: () => (app.ui.guideExit ? nothing : learnHeader(parts)),
@@ -60,10 +62,8 @@ function learnFooter(parts: Parts): TemplateResult | typeof nothing {
   const later = html`<small class="skipped-time">${silence < NOTABLE_SKIP_MS ? '' : skip}</small>`;
   if (app.guide.isLesson) {
     const settings = settingsNote(app.guide.steps, app.guide.at);
-    const pause = html`<button class="quiet" @click=${() => toggleAnimation(app)}
-      >${isMoving(app.playback) ? 'Pause' : 'Continue'}</button>`;
     return html`<div class="lesson-time"><b>${settings && `This run: ${settings}`}</b>${later}
-      ${isAnimated(app.guide) && !hasControls(app) ? pause : nothing}</div>
+      ${lessonPause(parts)}</div>
       ${app.ui.isPhone ? nothing : controls(parts)}`;
   }
   return html`${controls(parts)}<div class="narration">
@@ -71,11 +71,27 @@ function learnFooter(parts: Parts): TemplateResult | typeof nothing {
     ${isFirstMinute(app) ? firstMinute.template() : transport(parts)}</div>`;
 }
 
+function lessonPause({ app, taskControls }: Parts): TemplateResult | typeof nothing {
+  const { guide, playback } = app;
+  const isPlaying = isMoving(playback);
+  // The request form has a Play button, and so do some tasks' controls.
+  const isTaskRunning =
+    guide.phase === 'task' &&
+    (isPlaying || guide.attempt?.hasActed) &&
+    taskControls.isOffered &&
+    !guide.step?.do?.controls?.some(({ action }) => action === 'pause');
+  if (!isAnimated(guide) && !isTaskRunning) return nothing;
+  // A task's controls keep the focus for the next move, and a presenter's Space goes on.
+  return html`<button class="quiet" ?data-pause=${!isTaskRunning && !guide.isPresented}
+    @click=${() => toggleAnimation(app)}>${isPlaying ? 'Pause' : 'Continue'}</button>`;
+}
+
 function controls(parts: Parts): TemplateResult | typeof nothing {
+  const { guide } = parts.app;
   if (!hasControls(parts.app)) return nothing;
   if (parts.taskControls.isOffered) return parts.taskControls.template();
   return html`<div class="controls">${parts.desk.template()}
-    ${parts.app.guide.isLesson ? playButton(parts) : nothing}</div>
+    ${guide.isLesson && !isAnimated(guide) ? playButton(parts) : nothing}</div>
     ${parts.tools.template(RING_TOOLS)}`;
 }
 

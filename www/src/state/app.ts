@@ -11,6 +11,7 @@ import { Past } from './past';
 import { Playback } from './playback';
 import { RunStore, type RunView } from './run-store';
 import { type Connect, Session } from './session';
+import { isShop } from './shop/scenario';
 import type { UiState } from './ui-state';
 
 export interface App {
@@ -44,6 +45,8 @@ export function createApp(
   const going = new Going({ ui, playback, guide });
   const past = new Past({ ...stores, excursions, guide }, (saved) => actions.restore(saved));
   const actions: Actions = new Actions({ ...stores, excursions, guide, past });
+  const isFreeRunning = (): boolean => isShop(run) && !guide.isLesson && !excursions.kind;
+  playback.player.isHeld = () => ui.isNodeMenuOpen && !isFreeRunning();
   session.on('pulled', () => guide.moved());
   playback.on('goal', () => ui.guard(guide.reached()));
   const idle = new IdleSkipper({ ...stores, guide });

@@ -22,6 +22,7 @@ export class Going {
   constructor(app: Deps) {
     this.#app = app;
     app.ui.on('change', () => this.#look());
+    app.ui.on('menu', () => this.#look());
     app.playback.on('pause', () => this.stop());
   }
 
@@ -60,8 +61,9 @@ export class Going {
       this.#app.ui.changed();
       return;
     }
-    if (phase !== 'over' || isNew) this.#rest();
-    if (phase !== 'over' || this.wait_ms || !step) return;
+    const isDue = phase === 'over' && !this.#app.ui.isNodeMenuOpen;
+    if (!isDue || isNew) this.#rest();
+    if (!isDue || this.wait_ms || !step) return;
     const verdict = verdictOf(step, trace);
     // A sentence was read while its step played; an answer has only just come.
     const read = verdict ? 0 : performance.now() - this.#read.since;

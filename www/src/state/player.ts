@@ -40,6 +40,8 @@ const HARDLY_MS = 1e-5;
 
 export class Player {
   playing = false;
+  /** While this holds, no time passes. Unlike a pause, it leaves the step and `playing` as they are. */
+  isHeld: () => boolean = () => false;
   #way: Way | null = null;
   #arrived: () => void = () => {};
   rate = 100;
@@ -135,7 +137,7 @@ export class Player {
     const gap = real - this.#before;
     const wasLagging = this.#lag?.isLagging ?? false;
     this.#before = real;
-    if (this.playing) {
+    if (this.playing && !this.isHeld()) {
       const played = this.#advance(Math.min(gap, this.#lag ? LONGEST_FRAME_MS : FIRST_FRAME_MS));
       this.playedMs += played;
       this.#lag?.record(gap, played);

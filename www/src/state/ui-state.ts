@@ -27,6 +27,7 @@ type UiEvent =
   | 'queued' // A command waits for the engine to load.
   | 'told' // An answer to "Why?", or a list of examples, arrived.
   | 'story' // A story was opened or closed.
+  | 'menu' // A node's menu was opened or closed.
   | 'step' // Show the guide.
   | 'inspect' // Show the inspector.
   | 'settings' // Open the ring's settings.
@@ -111,6 +112,8 @@ export class UiState extends Emitter<UiEvent> {
   chosenLayout: LayoutName = 'explore';
   /** Whether Learn shows the request form outside a lesson. */
   areControlsOpen = false;
+  /** Whether a node's menu is on the screen. It holds whatever is animated. */
+  isNodeMenuOpen = false;
   /** Each view's parameters, by view id. Shared links include them. */
   asked: Record<string, unknown> = {};
   /** The current view's engine queries, sent with every snapshot request. */

@@ -11,6 +11,8 @@ import { tied } from '../../state/content/format';
 import { CART } from '../../state/content/scenarios';
 import { isFirstMinute, isLearn } from '../../state/layout';
 import { TO_SHOP, toLesson } from '../../state/place';
+import { isMoving } from '../../state/ways';
+import { mainButton } from '../../ui/main-button';
 import { ARTICLE, ARTICLE_TITLE, hasManual } from '../../ui/manual';
 import { withNodeTags } from '../../ui/node-tag';
 
@@ -19,9 +21,10 @@ type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions' | 'guide' | 'past'>;
 const LOADING = 'The simulator is still loading. Your action will run when it is ready.';
 
 export class FirstMinute {
-  /** After an explicit pause, a command no longer starts the clock. */
+  /** After a script's pause, a command no longer starts the clock. After the Pause button, it does. */
   #isPaused = false;
-  #isSending = false;
+  /** Set until the engine has taken the main button's commands. */
+  #sending: Promise<void> | undefined;
   #hasQueued = false;
   /** Replaced once the account has loaded. No request needs it before the first command. */
   #accountOf = (_: Facts): string => {
@@ -56,14 +59,25 @@ export class FirstMinute {
   /** Does what the main button offers. */
   next = (): void => {
     const { run, ui, playback } = this.app;
-    if (!run.snap || this.#isSending || playback.beats.isGoing) return;
+    if (!run.snap || this.#sending || playback.beats.isGoing) return;
     this.#isPaused = false;
     const { action } = narrate(run, run.snap, !playback.beats.isExhausted);
     if (!action) return;
-    if ('command' in action) ui.guard(this.#send(commandsOf(action)));
+    if ('command' in action) this.#send(commandsOf(action));
     else if (action.do === 'start-lessons') ui.guard(ui.go(toLesson(1)));
     else this.#play();
   };
+
+  /** Pauses what is playing, or continues what was paused. */
+  toggle = (): void => {
+    const { ui, playback } = this.app;
+    if (this.#isPlaying) ui.guard(Promise.resolve(this.#sending).then(() => playback.hold()));
+    else this.#play();
+  };
+
+  get #isPlaying(): boolean {
+    return this.#sending !== undefined || isMoving(this.app.playback);
+  }
 
   template(): TemplateResult | typeof nothing {
     const { run, playback } = this.app;
@@ -72,17 +86,16 @@ export class FirstMinute {
     const isLoading = this.#hasQueued && !run.kept;
     const caption = isLoading ? LOADING : sentenceOf(statement, this.#accountOf);
     const isAccount = !isLoading && statement.is === 'account';
-    const isBusy = isLoading || this.#isSending || playback.beats.isGoing;
+    const isBusy = isLoading || this.#isPlaying;
     const again = this.app.ui.link({
       subject: { kind: 'first-minute' },
       layout: 'learn',
       isFresh: true,
     });
-    const label = isBusy ? 'Running…' : action && labelOf(action);
-    const main = html`<button class="go" ?data-announce=${!isBusy} aria-disabled=${isBusy}
-      @click=${this.next}>${label}</button>`;
+    const label = action && labelOf(action);
+    const main = mainButton(isBusy ? { pause: this.toggle } : { label, act: this.next });
     const isOver = action?.do === 'start-lessons' && !isBusy;
-    const hasMain = label && !(isOver && this.app.ui.excerpt);
+    const hasMain = (isBusy || label) && !(isOver && this.app.ui.excerpt);
     return html`<p class="caption" data-announce data-testid="caption"
       >${isAccount ? html`<span>${withNodeTags(run, tied(caption))}</span>` : tied(caption)}</p>
       <div class="buttons ${isOver && hasMain ? 'paths' : ''}">
@@ -118,10 +131,11 @@ export class FirstMinute {
     ui.guard(playback.beats.goWhile(isWorking));
   }
 
-  async #send(commands: Command[]): Promise<void> {
-    this.#isSending = true;
-    await this.app.actions.actAtOnce(commands);
-    this.#isSending = false;
-    this.app.ui.changed();
+  #send(commands: Command[]): void {
+    const { ui, actions } = this.app;
+    this.#sending = actions.actAtOnce(commands).then(() => {
+      this.#sending = undefined;
+      ui.changed();
+    });
   }
 }

@@ -8,6 +8,7 @@ import { workOf } from '../../narrator/narrator';
 import type { App } from '../../state/app';
 import { CART, type ScenarioJson } from '../../state/content/scenarios';
 import { OWN } from '../../state/content/subject';
+import { mainButton } from '../../ui/main-button';
 import { withNodeTags } from '../../ui/node-tag';
 import { SCENARIO, STEPS } from './steps';
 
@@ -22,6 +23,7 @@ export class PartitionFigure {
   #at = 0;
   /** Empty while an action is running. */
   #caption = '';
+  #isPaused = false;
 
   constructor(private readonly app: Deps) {
     app.ui.on('command', () => {
@@ -32,6 +34,7 @@ export class PartitionFigure {
   /** After a fault of the reader's, the request and the hints that are under way run to their end. */
   async #settle(): Promise<void> {
     const { ui, playback } = this.app;
+    this.#isPaused = false;
     await playback.hold();
     ui.select({ tab: 'key', key: CART });
     await playback.beats.goWhile(() => Boolean(this.#cart && workOf(this.#cart)));
@@ -42,6 +45,7 @@ export class PartitionFigure {
     const { ui, actions, playback } = this.app;
     const load = async () => {
       [this.#at, this.#caption] = [0, ''];
+      this.#isPaused = false;
       await actions.load(SCENARIO, OWN);
       await playback.hold();
       await playback.seek(STORED_MS);
@@ -63,7 +67,7 @@ export class PartitionFigure {
   get caption(): string {
     if (!this.#isChanged) return this.#caption || (STEPS[this.#at]?.meanwhile ?? '');
     const cart = this.#cart;
-    if (!cart?.view || this.app.playback.beats.isGoing) return '';
+    if (!cart?.view || this.#isPaused || this.app.playback.beats.isGoing) return '';
     const [request] = cart.shown;
     const node = nodeOf(cart.snap.actions.at(-1) ?? { nodes: [], others: [] }) || undefined;
     return accountOf(cart.facts(request, { node }));
@@ -76,10 +80,26 @@ export class PartitionFigure {
     [this.#at, this.#caption] = [this.#at + 1, ''];
     ui.select({ tab: 'key', key: CART });
     await actions.command(command);
-    if (command.cut) await playback.seek(run.frame.now + NOTICED_MS);
-    else await playback.beats.goWhile(() => !this.#isChanged && this.#isWorking);
-    if (!this.#isChanged) await this.#describe();
+    if (!command.cut) return this.#play();
+    await playback.seek(run.frame.now + NOTICED_MS);
+    if (!this.#isChanged && !this.#isPaused) await this.#describe();
   }
+
+  async #play(): Promise<void> {
+    const isOwn = (): boolean => !this.#isChanged && !this.#isPaused;
+    await this.app.playback.beats.goWhile(() => isOwn() && this.#isWorking);
+    if (isOwn()) await this.#describe();
+  }
+
+  pause = (): void => {
+    this.#isPaused = true;
+    this.app.ui.guard(this.app.playback.hold());
+  };
+
+  resume = (): void => {
+    this.#isPaused = false;
+    this.app.ui.guard(this.#isChanged ? this.#settle() : this.#play());
+  };
 
   /** Whether a request, one of its copies, or a deliverable hint is still on its way. */
   get #isWorking(): boolean {
@@ -105,17 +125,19 @@ export class PartitionFigure {
   }
 
   template(): TemplateResult {
-    const { run, ui } = this.app;
+    const { run, ui, playback } = this.app;
     const tagged = withNodeTags(run, this.caption);
     const action = this.#isChanged ? undefined : STEPS[this.#at]?.action;
-    const isBusy = !this.#caption && !this.#isChanged;
+    const isBusy = !this.#isPaused && (this.#isChanged ? playback.beats.isGoing : !this.#caption);
     const restart = () => isBusy || ui.guard(this.open());
     const startOver = html`<button class="quiet" aria-disabled=${isBusy} @click=${restart}>Start over</button>`;
+    const onward = action
+      ? { label: action.label, act: () => ui.guard(this.next()) }
+      : { label: 'Start over', act: restart };
+    const offer = this.#isPaused ? { label: 'Continue', act: this.resume } : onward;
     return html`<div class="narration">
       <p class="caption" data-announce data-testid="caption"><span>${tagged}</span></p>
       <div class="buttons">${action && this.#at > 0 ? startOver : nothing}
-        <button class="go" ?data-announce=${!isBusy} aria-disabled=${isBusy}
-          @click=${action ? () => ui.guard(this.next()) : restart}
-          >${isBusy ? 'Running…' : (action?.label ?? 'Start over')}</button></div></div>`;
+        ${mainButton(isBusy ? { pause: this.pause } : offer)}</div></div>`;
   }
 }

@@ -1,6 +1,7 @@
 /** The menu of actions beside a clicked node. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { ref } from 'lit/directives/ref.js';
 import type { App } from '../../state/app';
 import { stateWord } from '../names';
 import type { NodeAction } from '../view';
@@ -64,11 +65,19 @@ export class NodeMenu {
     const note = actions.find((action) => action.note)?.note;
     return html`<div class="node-menu" role="group" aria-label="Actions for ${node}" tabindex="-1"
         aria-describedby=${note ? 'node-menu-note' : nothing}
-        @keydown=${this.#keys} @focusout=${this.#blurred}>
+        @keydown=${this.#keys} @focusout=${this.#blurred} ${ref(this.#attached)}>
       ${note ? html`<p id="node-menu-note">${note}</p>` : nothing}
       ${[...this.#labels].map((label) => this.#button(label, available.get(label)))}
     </div>`;
   }
+
+  /** The hold follows the element, which also disappears with its node or its view. */
+  #attached = (menu?: Element): void => {
+    const { ui } = this.app;
+    ui.isNodeMenuOpen = menu !== undefined;
+    // Listeners may ask for a render, and one is under way.
+    queueMicrotask(() => ui.emit('menu'));
+  };
 
   #button(label: string, action?: NodeAction): TemplateResult {
     const click = ({ currentTarget }: Event) => {

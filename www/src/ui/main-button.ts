@@ -1,0 +1,17 @@
+/** The one button beside a caption: it offers the next action, and is Pause while that plays. */
+
+import { html, type TemplateResult } from 'lit';
+
+type Role = { label: string | undefined; act(): void } | { pause(): void };
+
+/** Both roles share one element, so it keeps the focus. */
+export function mainButton(role: Role): TemplateResult {
+  const isPause = 'pause' in role;
+  const click = ({ detail }: MouseEvent): void => {
+    if (!isPause) role.act();
+    // The second click of a double click must not pause what the first has started.
+    else if (detail < 2) role.pause();
+  };
+  return html`<button class="go" ?data-pause=${isPause} ?data-announce=${!isPause}
+    @click=${click}>${isPause ? 'Pause' : role.label}</button>`;
+}
