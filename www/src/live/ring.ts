@@ -28,6 +28,7 @@ import { isCartKey } from './observing/carts';
 import { Follower } from './observing/follower';
 import { LiveHealth } from './observing/health';
 import { IDLE_MINUTES, IdleLimit } from './observing/idle-limit';
+import { LastReports } from './observing/last-reports';
 import { Ledger } from './observing/ledger';
 import { type Member, membersOf, partitionOf, withPresumptions } from './observing/members';
 import { LiveOutcomes } from './observing/outcomes';
@@ -84,6 +85,7 @@ export class LiveRing extends Emitter<'reported'> {
   readonly idleLimit = new IdleLimit(() => this.fail(DISCONNECTED));
   readonly startProgress = new StartProgress();
   readonly replay: Replay;
+  readonly lastReports = new LastReports();
   readonly recorder = new Recorder();
   readonly transports = new Transports();
   readonly follower: Follower = new Follower(this);
@@ -122,7 +124,8 @@ export class LiveRing extends Emitter<'reported'> {
   diskLostAt = 0;
   /** The member that left last. */
   departure: { node: string; at: number } | undefined;
-  #faults = '';
+  /** The members that are down, and the sides of the network partition, as last seen. */
+  #faults: { down: string[]; sides: string } | undefined;
   /** The key that is drawn. While the nodes are asked about another, the picture waits. */
   #key = CART;
   /** When each member first appeared; 0 for those that were there from the start. */
@@ -302,6 +305,9 @@ export class LiveRing extends Emitter<'reported'> {
       isPaused: () => !this.isSettled && (this.local?.areStarting ?? false),
       onReport: (node, report, roundTripMs) => {
         this.transports.onReport(node, report);
+        const askedAt = performance.now() - roundTripMs;
+        if (report.node) this.lastReports.onRunning(node, report.node.key?.key, askedAt);
+        else this.lastReports.onKilled(node);
         // The way to another machine says nothing about this one.
         if (this.reports?.isMetered || this.shoppers.isFilling || !this.isSettled) return;
         this.shoppers.throttle.onRoundTrip(roundTripMs);
@@ -328,6 +334,7 @@ export class LiveRing extends Emitter<'reported'> {
 
   /** The shop draws a sample of whole requests, and replays only news and a script's requests. */
   #onSteps(steps: readonly Step[]): void {
+    this.lastReports.onSteps(steps);
     if (this.isShop) this.recorder.add(steps);
     // Otherwise, the card of that client would be out of date when Ann's cart returns.
     const sentAt = this.client.requests[0]?.started_ms ?? -Infinity;
@@ -388,12 +395,24 @@ export class LiveRing extends Emitter<'reported'> {
     this.#noteMembers();
     const isDown = ({ state, observed }: Member) => state === 'killed' || observed?.isSilent;
     const down = this.members.filter(isDown).map(({ name }) => name);
-    const faults = JSON.stringify([down, partitionOf(this.members)?.sides]);
-    if (this.#faults && faults !== this.#faults) this.faultAt = performance.now();
-    this.#faults = faults;
+    const sides = JSON.stringify(partitionOf(this.members)?.sides) ?? '';
+    const before = this.#faults ?? { down, sides };
+    this.#faults = { down, sides };
+    const victims = down.filter((name) => !before.down.includes(name));
+    if (victims.length > 0 || (sides && !before.sides)) this.#endReplay(victims);
+    if (down.join() !== before.down.join() || sides !== before.sides)
+      this.faultAt = performance.now();
     const hasLostDisk = ({ observed }: Member) =>
       observed?.report?.killed?.isDiskLost || observed?.report?.node?.is_refilling;
     if (this.members.some(hasLostDisk)) this.diskLostAt = performance.now();
+  }
+
+  #endReplay(victims: readonly string[]): void {
+    this.replay.end();
+    const [op] = this.client.requests;
+    const via = op?.outcome === 'ok' ? this.member(op.via ?? '') : undefined;
+    const isRecent = op && performance.now() < op.started_ms + REPORTED_MS;
+    if (isRecent && via && victims.includes(via.name)) this.replay.takeResponse(op, via.id);
   }
 
   #isBlocked(from: number, to: number): boolean {

@@ -11,6 +11,7 @@ import type { Client } from './acting/client';
 import type { Shoppers } from './acting/shoppers';
 import { isCartKey } from './observing/carts';
 import type { Follower } from './observing/follower';
+import type { LastReports } from './observing/last-reports';
 import type { ObservedRing } from './observing/observed-ring';
 import { Picture, type Sources } from './observing/picture';
 import type { Replay } from './observing/replay';
@@ -21,6 +22,7 @@ import type { ZoneOrder } from './observing/zone-order';
 interface StagedRing extends ObservedRing {
   readonly run: RunStore;
   readonly replay: Replay;
+  readonly lastReports: LastReports;
   readonly follower: Follower;
   readonly client: Client;
   readonly shoppers: Shoppers;
@@ -47,6 +49,12 @@ export class Stage {
   /** Undefined while the picture shows another key. */
   get cartVersions(): Version[] | undefined {
     return this.live.run.snap?.key?.key === CART ? this.#picture?.reportedVersions() : undefined;
+  }
+
+  /** Whether the picture is replaying a recorded exchange. */
+  get isReplaying(): boolean {
+    const { replay, key } = this.live;
+    return replay.isPlaying && key !== '' && this.#showsReplay(key);
   }
 
   /** Moves the messages in flight. Returns whether there are any. The shop draws none. */
@@ -91,12 +99,17 @@ export class Stage {
     run.takeSnapshot(snap);
   }
 
+  /** The shop replays a visitor's requests, but not those of its shoppers. */
+  #showsReplay(key: string): boolean {
+    const { isShop, follower, client } = this.live;
+    return !isShop || !key || (!follower.story && client.requests[0]?.key === key);
+  }
+
   #sources(ring: Ring): Sources {
     const { reports, replay, faultAt, room, isShop, shoppers, follower } = this.live;
+    const { lastReports, client } = this.live;
     const { story, step } = follower;
     const [members, key] = [step?.members ?? this.live.members, story?.write.key ?? this.live.key];
-    // The shop replays a visitor's requests, but not those of its shoppers.
-    const isVisitors = !story && this.live.client.requests[0]?.key === key;
     const leavingCopies = [...(reports?.nodes.values() ?? [])].flatMap(
       ({ id, report, key: held }) =>
         report && held?.key === key && members.every((one) => one.id !== id) ? held.copies : [],
@@ -105,7 +118,8 @@ export class Stage {
       ...{ members, key, leavingCopies, faultAt, isShop },
       ring: story?.ring ?? ring,
       names: reports?.names ?? new Map(),
-      replay: isShop && key && !isVisitors ? NO_REPLAY : replay,
+      outdated: members.flatMap((it) => (lastReports.isOutdated(it, client.requests) ? it.id : [])),
+      replay: this.#showsReplay(key) ? replay : NO_REPLAY,
       tints: this.#tints.of(members.map(({ name }) => name)),
       zones: this.live.zones.names,
       hasShoppers: shoppers.areRunning,

@@ -22,6 +22,8 @@ export interface Prompt {
   skip?(): void;
   /** Replaces the menu of tasks. */
   aside?: unknown;
+  /** Set if it only says that the shop is idle. This short form follows a recovery's verdict. */
+  idleNote?: string;
 }
 
 /** The next step toward a fault that the user causes outside the page. */
@@ -102,6 +104,8 @@ export interface Hosts {
   activity(): unknown;
   /** Returns what must be said before any thing to try, such as that the nodes are starting. */
   interruption(): Prompt | undefined;
+  /** Returns the sentence, after what must be said about a recording that has just ended. */
+  introduce(text: string): string;
 }
 
 type Essential = 'header' | 'health' | 'outcomes' | 'tools' | 'settings' | 'foldedGuide';

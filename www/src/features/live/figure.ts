@@ -1,5 +1,6 @@
 /** The live ring's figure, in which a key's mark selects the key whose copies are shown. */
 
+import { html, nothing, type TemplateResult } from 'lit';
 import type { LiveRing } from '../../live/ring';
 import { RingFigure } from '../../ui/ring/figure';
 import type { Point } from '../../ui/ring/geometry';
@@ -18,6 +19,11 @@ export class LiveFigure extends RingFigure {
 
   protected override get isOverview(): boolean {
     return this.ring.isShop;
+  }
+
+  protected override layers(): TemplateResult {
+    const note = html`<p class="playback-note">A recording</p>`;
+    return html`${super.layers()} ${this.ring.stage.isReplaying ? note : nothing}`;
   }
 
   protected override showKey(key: string): void {

@@ -107,7 +107,9 @@ function leaversOf({ reports, members }: LiveRing): LiveFacts['leavers'] {
 export function isYetToBeShown({ replay }: LiveRing, op: OpView): boolean {
   const { client = '', outcome, started_ms, latency_ms = 0 } = op;
   const shownAt = replay.requests.find((one) => one.client === client)?.shownAt ?? 0;
-  const isRecent = performance.now() < started_ms + latency_ms + REPORTED_MS;
+  // A fault may have kept the request from being reported.
+  const isRecent =
+    started_ms >= replay.endedAt && performance.now() < started_ms + latency_ms + REPORTED_MS;
   const isDue = outcome === 'pending' || (outcome === 'ok' && isRecent);
   return shownAt < started_ms && (isDue || replay.awaitsClient(client));
 }

@@ -22,6 +22,7 @@ import type { Confirmations } from './confirmations';
 import { liveKeyRing } from './key-ring';
 import { blackoutOf, narrationOf, perform } from './narration';
 import { type Desktop, PowerCuts } from './power-cuts';
+import { afterRecording } from './recording-words';
 import { activity } from './shop-widgets';
 import { silencePrompt, startBar, stuckPrompt } from './start-prompt';
 
@@ -35,6 +36,8 @@ const OVERRULING: readonly Statement['is'][] = [
   'no-ring',
 ];
 
+const NO_SHOPPERS = 'No shoppers are running.';
+
 interface ShopLinks extends Pick<Abilities, 'pictures' | 'otherShop'> {
   /** Opens the dialog that replaces the browser's own ring. */
   chooseSize?(nodes?: number): void;
@@ -44,7 +47,7 @@ export class LiveShop implements ShopRing {
   readonly keyForm: KeyForm;
   readonly can: Abilities;
   readonly startOver?: () => void;
-  /** The label of a fault that was chosen inside a recorded story, until the visitor goes on. */
+  /** The sentence about a fault that has ended a recorded story, until the visitor goes on. */
   afterStory: string | undefined;
   readonly #chooseSize: ShopLinks['chooseSize'];
   readonly #powerCuts: PowerCuts;
@@ -62,6 +65,7 @@ export class LiveShop implements ShopRing {
       cards: () => cardsOf(ring, this.situation()?.zones ?? [], this.#powerCuts),
       activity: () => activity(ring, commands),
       interruption: () => this.question() ?? this.#connection() ?? this.#pause(),
+      introduce: (text: string) => afterRecording(ring, text),
     };
     this.can = { hosts, returnUnaided: true, ...links };
     this.#chooseSize = chooseSize;
@@ -197,7 +201,7 @@ export class LiveShop implements ShopRing {
         this.afterStory = undefined;
         ui.changed();
       };
-      const text = `“${this.afterStory}” takes effect now. The recorded write had already finished, and real nodes cannot replay it.`;
+      const text = `${this.afterStory} The recorded write had already finished, and real nodes cannot replay it.`;
       return { text, offer: { label: 'Continue', act } };
     }
     if (key && (!this.keyForm.isOpen || isCartKey(key))) {
@@ -230,8 +234,9 @@ export class LiveShop implements ShopRing {
     return {
       text: shoppers.hasExpired
         ? EXPIRED
-        : `No shoppers are running. They would write ${CARTS} carts to this ring.`,
+        : `${NO_SHOPPERS} They would write ${CARTS} carts to this ring.`,
       offer: { label: 'Start the shoppers', act: () => ui.guard(ring.startShoppers()) },
+      idleNote: shoppers.hasExpired ? EXPIRED : NO_SHOPPERS,
     };
   }
 }

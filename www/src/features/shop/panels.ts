@@ -16,7 +16,7 @@ import { causes, type Tools } from './causes';
 import { servedBars } from './served-bars';
 import { ThingsToTry } from './things-to-try';
 import { whileWatching } from './watched-recovery';
-import { costText } from './words';
+import { costText, sentenceOf } from './words';
 
 export { default as styles } from './panels.css?inline';
 
@@ -103,12 +103,17 @@ export class ShopPanels {
   /** Returns null until there is something to say. */
   prompt(situation = this.ring.situation()): Prompt | null {
     const { ring, page, things } = this;
-    const interruption = ring.can.hosts?.interruption();
+    const { hosts } = ring.can;
+    const interruption = hosts?.interruption();
     const prompt =
       interruption ?? (situation && whileWatching(ring, page, situation, things.prompt(situation)));
-    const undos = ring.undos().filter(({ label }) => label !== prompt?.offer?.label);
-    const aboutKey = !interruption && ring.keyForm.isOpen && { text: ring.keyForm.account };
-    return prompt && { ...prompt, undos, ...aboutKey };
+    if (!prompt) return null;
+    const undos = ring.undos().filter(({ label }) => label !== prompt.offer?.label);
+    let { text } = prompt;
+    if (ring.keyForm.isOpen && (!interruption || prompt.idleNote)) text = ring.keyForm.account;
+    else if (prompt.idleNote && situation && headline(situation).word === 'Recovered')
+      text = `${sentenceOf(situation)} ${prompt.idleNote}`;
+    return { ...prompt, undos, text: hosts?.introduce(text) ?? text };
   }
 
   /**

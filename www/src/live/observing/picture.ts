@@ -27,6 +27,8 @@ export interface Sources {
   /** The newest view that a node has reported. */
   ring: Ring;
   members: readonly Member[];
+  /** The ids of the killed members that may have stored a write of the key after their last report. */
+  outdated?: readonly number[];
   /** What the nodes that are leaving store of the key. They are not drawn. */
   leavingCopies: readonly ReportedCopy[];
   replay: Pick<Replay, 'requests' | 'handoff' | 'news' | 'copiesBefore'>;
@@ -200,8 +202,9 @@ export class Picture {
 
   /** Returns what to draw of a node's copies of the key, or nothing if it has not reported them. */
   #copies({ id, state, observed }: Member): ReportedCopy[] | undefined {
-    const { replay, key } = this.#sources;
+    const { replay, key, outdated } = this.#sources;
     if (observed?.report?.killed?.isDiskLost) return [];
+    if (outdated?.includes(id)) return undefined;
     if (state === 'unknown' || observed?.key?.key !== key) return undefined;
     return replay.copiesBefore(id, key) ?? observed.key.copies;
   }

@@ -5,7 +5,14 @@
 
 import type { Informed, News } from '../../engine/news';
 import type { Step } from '../../engine/peer/reports';
-import type { OpKind, Outcome, ReportedCopy, TracedMessage, Value } from '../../engine/types';
+import type {
+  OpKind,
+  OpView,
+  Outcome,
+  ReportedCopy,
+  TracedMessage,
+  Value,
+} from '../../engine/types';
 
 /** A message on its way across the picture. Nodes are given by their ids. */
 export interface Flight {
@@ -85,6 +92,15 @@ const NEWS: Partial<Record<string, News['kind']>> = {
   trust: 'recovery',
 };
 
+const UNANSWERED = {
+  need: 0,
+  acknowledgements: [],
+  outcome: 'pending',
+  latencyMs: 0,
+  error: null,
+  found: null,
+} satisfies Partial<ShownRequest>;
+
 const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 const link = (from: number, to: number): string => `${from}>${to}`;
 
@@ -93,6 +109,10 @@ export class Replay {
   requests: ShownRequest[] = [];
   handoff: { from: number; to: number; key: string; shownAt: number } | null = null;
   news: ShownNews | null = null;
+  /** When a fault last ended the replay. What began earlier appears at once. */
+  endedAt = -Infinity;
+  /** The request whose picture that fault cut short, if the request had finished by then. */
+  interrupted: ShownRequest | undefined;
   readonly #options: ReplayOptions;
   readonly #queue = new Map<string, Exchange>();
   #current: Exchange | null = null;
@@ -112,6 +132,11 @@ export class Replay {
   /** Whether the ring is so busy that the picture shows only a sample of its exchanges. */
   get isSampling(): boolean {
     return performance.now() < this.#overflowedAt + SAMPLING_MS;
+  }
+
+  /** Whether an exchange is in the picture, and has not been shown to its end. */
+  get isPlaying(): boolean {
+    return this.#current !== null;
   }
 
   /** Whether this exchange is being shown, or has further steps that wait to be. */
@@ -157,6 +182,31 @@ export class Replay {
   /** Skips the exchanges about other keys that began before now, so that this key stays in view. */
   choose(key: string): void {
     this.#chosen = { key, at: performance.now() };
+  }
+
+  /** Call it when a fault begins, so that no node is seen to act after its death. */
+  end(): void {
+    this.endedAt = performance.now();
+    this.interrupted = undefined;
+    this.#flights = [];
+    for (let next = this.#next(); next; next = this.#next()) this.#showAtOnce(next);
+  }
+
+  /**
+   * Call it after `end`, with the page's successful request to a node that is now down. The node may
+   * have responded to it after its last report, so that no event will ever show the response.
+   */
+  takeResponse(op: OpView, via: number): void {
+    const { id, client, kind, key, value = null, started_ms, latency_ms = 0 } = op;
+    const shown = this.requests.find((one) => one.client === client && one.shownAt >= started_ms);
+    if (shown && shown.outcome !== 'pending') return;
+    this.requests = this.requests.filter((one) => one !== shown);
+    // The page's own response does not have the versions of a read in the form of a report.
+    if (kind === 'get') return;
+    const begun = { exchange: id, client, op: kind, key, via, value };
+    const shownAt = Math.max(this.#beforeEnd, started_ms);
+    this.interrupted = { ...UNANSWERED, ...begun, outcome: 'ok', latencyMs: latency_ms, shownAt };
+    this.#remember(this.interrupted);
   }
 
   stop(): void {
@@ -228,11 +278,9 @@ export class Replay {
         this.#skipBacklog();
         continue;
       }
-      this.#current = next;
-      const isShown = this.#isWanted(next);
+      const isShown = this.#isWanted(next) && next.steps.every(({ at }) => at > this.endedAt);
       if (isShown) await this.#show(next);
-      this.#queue.delete(next.id);
-      this.#current = null;
+      else this.#showAtOnce(next);
       this.#options.changed();
       if (isShown) await this.#rest();
     }
@@ -259,6 +307,7 @@ export class Replay {
   }
 
   async #show(exchange: Exchange): Promise<void> {
+    this.#current = exchange;
     if (exchange.key) await this.#options.showKey(exchange.key);
     /** For each link, the messages that have arrived and have not been acted on. */
     const arrived: string[] = [];
@@ -269,6 +318,39 @@ export class Replay {
       if (wave.length > 0) await sleep(FLIGHT_MS);
       arrived.push(...wave.filter((one) => !one.isLost).map(({ from, to }) => link(from, to)));
     }
+    this.#remove(exchange);
+  }
+
+  /** After `end`, late steps may have queued another exchange with the same id. */
+  #remove(exchange: Exchange): void {
+    if (this.#queue.get(exchange.id) === exchange) this.#queue.delete(exchange.id);
+    if (this.#current === exchange) this.#current = null;
+  }
+
+  /** The picture shows the latest activity, so the fault must be later than what it cut short. */
+  get #beforeEnd(): number {
+    return this.endedAt - 1;
+  }
+
+  /** Shows only the result of a wanted exchange, without its messages. */
+  #showAtOnce(exchange: Exchange): void {
+    const isWanted = exchange === this.#current || this.#isWanted(exchange);
+    const { id, key, steps } = exchange;
+    exchange.steps = [];
+    this.#remove(exchange);
+    if (!isWanted) return;
+    const isEarlier = ({ at }: Step): boolean => at <= this.endedAt;
+    for (const step of [...steps.filter(isRequest), ...steps.filter((one) => !isRequest(one))])
+      this.#apply(exchange, step, isEarlier(step) ? this.#beforeEnd : performance.now());
+    const request = this.requests.find((one) => one.exchange === id);
+    if (request && request.outcome !== 'pending' && request.shownAt <= this.endedAt)
+      this.interrupted = request;
+    // The ring is being updated, and showing a key updates it again.
+    if (key) queueMicrotask(() => void this.#options.showKey(key));
+  }
+
+  #remember(request: ShownRequest): void {
+    this.requests = [request, ...this.requests].slice(0, REQUESTS_MAX);
   }
 
   /** Shows every step that waits for no message, and returns the messages that then leave. */
@@ -287,7 +369,7 @@ export class Replay {
         arrived.splice(at, 1);
       } else if (detail.type === 'send') {
         wave.push(this.#flight(node, detail.message.peer, detail.message, all));
-      } else this.#apply(exchange, step);
+      } else this.#apply(exchange, step, performance.now());
       return false;
     });
     // A message whose sender did not report it is known from its receiver. It leaves once nothing
@@ -311,36 +393,30 @@ export class Replay {
     return { id: this.#nextFlight++, from, to, kind, hintFor, isLost, sentAt: performance.now() };
   }
 
-  #apply(exchange: Exchange, step: Step): void {
+  #apply(exchange: Exchange, step: Step, shownAt: number): void {
     const { node, client } = step;
     const { detail } = step.event;
-    const shownAt = performance.now();
     if (detail.type === 'request') {
-      const begun: ShownRequest = {
+      this.#remember({
+        ...UNANSWERED,
         exchange: exchange.id,
         client,
         op: detail.op,
         key: exchange.key ?? '',
         via: node,
         value: detail.value,
-        need: 0,
-        acknowledgements: [],
-        outcome: 'pending',
-        latencyMs: 0,
-        error: null,
-        found: null,
         shownAt,
-      };
-      this.requests = [begun, ...this.requests].slice(0, REQUESTS_MAX);
+      });
     } else if (detail.type === 'notice' && detail.kind === 'hint-delivered') {
       this.handoff = { from: node, to: detail.about ?? node, key: exchange.key ?? '', shownAt };
     }
     const request = this.requests.find((one) => one.exchange === exchange.id);
     if (!request) return;
-    request.shownAt = shownAt;
+    request.shownAt = Math.max(request.shownAt, shownAt);
     if (detail.type === 'quorum') request.need = detail.need;
     else if (detail.type === 'acknowledgement') {
-      request.acknowledgements.push({ node: detail.node, standsInFor: detail.stands_in_for });
+      const acknowledgement = { node: detail.node, standsInFor: detail.stands_in_for };
+      request.acknowledgements = [...request.acknowledgements, acknowledgement];
     } else if (detail.type === 'response') {
       const { outcome, latency_ms: latencyMs, error, found } = detail;
       Object.assign(request, { outcome, latencyMs, error, found });
