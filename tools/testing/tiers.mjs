@@ -107,7 +107,7 @@ export const TIERS = {
       spec('explore/why', 'a hint is traced to the crash'),
       spec('learn/first-frame', 'chosen while'),
       spec('learn/learn', 'seven clicks lead to lesson 1 at 390'),
-      spec('learn/what-if', 'in the first minute, a menu holds'),
+      spec('learn/what-if', 'a menu holds the write'),
       spec('lessons/class', 'a phone votes'),
       spec('lessons/class', 'follows a figure'),
       spec('lessons/class-demonstration', 'a clicker puts'),
