@@ -20,8 +20,8 @@ test.describe('on a phone', () => {
       for (const [before, step] of guide.slice(0, at).entries()) {
         await reader.step(before + 1);
         const notSure = reader.panel.getByRole('button', { name: /Not sure/ });
-        if (step.ask ?? step.quiz) await notSure.tap();
-        await reader.nextButton.and(page.locator('[aria-disabled=false]')).tap();
+        if (step.ask ?? step.quiz) await notSure.click();
+        await reader.nextButton.and(page.locator('[aria-disabled=false]')).click();
       }
       const task = reader.panel.getByText(plain(guide[at]?.do?.task ?? '')).first();
       await expect(task).toBeInViewport({ ratio: 1 });

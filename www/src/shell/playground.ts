@@ -19,6 +19,7 @@ import { notLoaded } from '../state/text';
 import { type Excerpt, type GuideExit, UiState } from '../state/ui-state';
 import { isPresenting } from '../state/ways';
 import { guardComposition } from '../ui/composition';
+import { guardDoublePress } from '../ui/double-press';
 import { withoutLandmarks } from '../ui/landmarks';
 import { followTextScale } from '../ui/text-scale';
 import { themeSettings } from '../ui/theme-menu';
@@ -125,6 +126,7 @@ export class DynamoPlayground extends LitElement {
     this.#theme.follow(signal);
     followTextScale(this.renderRoot as ShadowRoot, this.#restyled, signal);
     guardComposition(this, { signal });
+    guardDoublePress(this.renderRoot, { signal });
     this.#sized.observe(this);
     this.#seen.observe(this);
     if (this.isWhole) {

@@ -32,8 +32,7 @@ export function storyCaption(
   { text, at, length, move, close }: StoryPosition,
 ): TemplateResult {
   const isLast = at === length - 1;
-  // The second click of a double click would skip the last picture.
-  const next = ({ detail }: MouseEvent) => (isLast ? detail > 1 || close() : move(1));
+  const next = () => (isLast ? close() : move(1));
   return html`<section class="story-caption" aria-label="Step">
     <p data-testid="sentence" data-announce>${withTerms(ui, markTerms(text))}</p>
     <span class="story-count">${at + 1} of ${length}</span>

@@ -22,10 +22,9 @@ const SUBJECTS = { join: 'join', leave: 'removal', fault: 'heartbeat' };
 const titleOf = ({ about, replay }: Topic): string =>
   `${about}’s ${SUBJECTS[replay?.kind ?? 'fault']}`;
 
-/** The second click of a double click would undo the first. */
 const button = (offer: Offer | undefined, look = 'btn'): TemplateResult | typeof nothing =>
   offer
-    ? html`<button class=${look} @click=${({ detail }: MouseEvent) => detail > 1 || offer.act()}>${offer.label}</button>`
+    ? html`<button class=${look} data-once @click=${() => offer.act()}>${offer.label}</button>`
     : nothing;
 
 export class GossipScreen implements GossipView {

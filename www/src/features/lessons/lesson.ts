@@ -176,9 +176,6 @@ function endLabel(lesson: string | undefined): string {
   return lessonAfter(lesson) ? 'Next lesson' : 'All lessons';
 }
 
-/** The guides in which the latest click on the main button was on To the end. */
-const ended = new WeakSet<Deps['guide']>();
-
 /** Back, repeat and Next keep their places from step to step. In a task, Skip replaces Next. */
 function buttons(app: Deps, step: Step): TemplateResult {
   const { guide, ui } = app;
@@ -194,13 +191,7 @@ function buttons(app: Deps, step: Step): TemplateResult {
   const label = hasEnd ? 'To the end' : (phase === 'over' && after) || 'Next';
   const { wait_ms } = app.going;
   const again = isRunning ? againLabel(app, step) : '';
-  const press = ({ detail }: MouseEvent) => {
-    // The second click of a double click on To the end must not skip the explanation.
-    if (detail > 1 && ended.has(guide)) return;
-    if (hasEnd) ended.add(guide);
-    else ended.delete(guide);
-    ui.guard(hasEnd ? guide.toEnd() : onward(app));
-  };
+  const press = () => ui.guard(hasEnd ? guide.toEnd() : onward(app));
   const next = html`<button class="go ${wait_ms ? 'soon' : ''}"
     .style=${wait_ms ? `--wait:${wait_ms}ms` : ''} aria-disabled=${phase === 'asked' && !ui.room}
     @click=${press}>${label}</button>`;

@@ -13,6 +13,7 @@ import { presenterKeys } from '../../state/presenter-keys';
 import { typedNumber } from '../../state/typed-number';
 import { clickBack, clickOn } from '../../state/ways';
 import { guardComposition } from '../../ui/composition';
+import { guardDoublePress } from '../../ui/double-press';
 import { lessonKeys } from './keys';
 import type { WithSpeaker } from './speaker';
 import styles from './speaker.css?inline';
@@ -45,6 +46,7 @@ export function fill(tab: Window, app: Deps): () => void {
   const timer = setInterval(draw, CLOCK_MS);
   app.ui.on('change', draw);
   guardComposition(document, {});
+  guardDoublePress(document, {});
   document.addEventListener('keydown', (event) => pressed(event, app));
   draw();
   return () => {
@@ -164,7 +166,7 @@ function controls(app: Deps): TemplateResult {
   const aside = guide.detour && (guide.detour.isRunning ? 'To the end' : 'Back to the step');
   const skip = html`<button @click=${() => app.ui.guard(guide.skip())}>Skip</button>`;
   const play = () => (app.going.isOn ? app.ui.guard(app.playback.pause()) : void app.going.start());
-  return html`<footer>
+  return html`<footer data-once>
     <button @click=${() => app.ui.guard(clickBack(app))}>Back</button>
     <button @click=${() => app.ui.guard(guide.again())}>Replay</button>
     ${

@@ -47,10 +47,8 @@ export function questionPanel(
   const endings = html`<p class="endings">${button(rush, 'btn')} ${ring.can.otherShop?.()}
     <button class="btn" @click=${ring.startOver}>Start over</button></p>`;
   const result = html`<p data-testid="sentence" data-announce>${statement(reason ?? summary?.text ?? '')}</p>`;
-  // The second click of a double click would skip a step.
-  const press = ({ detail }: MouseEvent) => detail > 1 || offer?.act();
   const main = html`<button class="go shop-action" ?data-announce=${Boolean(offer)} aria-disabled=${!offer}
-    @click=${press}>${offer?.label ?? 'Replaying…'}</button>`;
+    @click=${() => offer?.act()}>${offer?.label ?? 'Replaying…'}</button>`;
   return html`<section class="demonstration ${asked ? '' : 'summary'}" aria-label="Demonstration" aria-busy=${isBusy} tabindex="-1">
     <h2 data-announce>${tied(asked?.ballot.question ?? summary?.title ?? '')}</h2>
     <div class="margin">${button(details, 'quiet')}

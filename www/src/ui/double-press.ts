@@ -1,0 +1,46 @@
+/** Keeps the second press of a double click or a double tap from going on, or from answering. */
+
+/** Safari counts no taps, so a second one is recognised by its time and its distance. */
+const DOUBLE_TAP_MS = 500;
+const DOUBLE_TAP_PX = 24;
+const CONTROLS = 'button, a, summary, [role=button]';
+/** These, and the controls within them, act once even if they look the same afterwards. */
+const ONCE = '.go, .ways, .skip, [data-once]';
+
+/**
+ * Stops a second press before any handler inside `root` sees it. It still reaches a control that
+ * the first press has left as it was, such as a stepper. Keys are never stopped.
+ */
+export function guardDoublePress(root: EventTarget, options: { signal?: AbortSignal }): void {
+  let isTouch = false;
+  let first: { press: MouseEvent; control: Element | null; label?: string | null } | undefined;
+
+  const isSecond = ({ detail, timeStamp, clientX, clientY }: MouseEvent): boolean => {
+    if (!isTouch || !first || detail === 0) return detail > 1;
+    const { press } = first;
+    const distance = Math.hypot(clientX - press.clientX, clientY - press.clientY);
+    return timeStamp - press.timeStamp < DOUBLE_TAP_MS && distance < DOUBLE_TAP_PX;
+  };
+
+  const guard = (event: Event): void => {
+    const press = event as MouseEvent;
+    const control = (press.target as Element).closest(CONTROLS);
+    const label = control?.textContent;
+    const mayRepeat =
+      control === first?.control && label === first.label && !control?.closest(ONCE);
+    if (control && !mayRepeat && isSecond(press)) {
+      press.stopImmediatePropagation();
+      press.preventDefault();
+    } else if (press.type === 'click') first = { press, control, label };
+  };
+
+  const notePointer = (event: Event): void => {
+    isTouch = (event as PointerEvent).pointerType !== 'mouse';
+  };
+
+  const capturing = { ...options, capture: true };
+  root.addEventListener('pointerdown', notePointer, capturing);
+  // Its default action would move the focus.
+  root.addEventListener('mousedown', guard, capturing);
+  root.addEventListener('click', guard, capturing);
+}
