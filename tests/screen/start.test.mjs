@@ -162,6 +162,26 @@ test('after a large start that has not finished, the next visit starts no worker
   });
 });
 
+test('a large start counts as finished as soon as the ring is ready', () => {
+  let workers = 0;
+  let startLast;
+  const onStart = (_, __, start) => {
+    if (++workers <= UNMARKED_NODES_MAX) start();
+    else startLast = start;
+  };
+  return withStart(UNMARKED_NODES_MAX + 1, onStart, async ({ ring, scheduler, run }) => {
+    const mark = () => localStorage.getItem(`dynamo.starting.${ring.link.ring}`);
+    let whenReady;
+    ring.ready.then(() => {
+      whenReady = { mark: mark(), isChecked: ring.startProgress.isOver };
+    });
+    expect(await scheduler.until(() => startLast && mark(), STALL_MS)).toBe(true);
+    await run(startLast);
+    expect(await scheduler.until(() => whenReady, STALL_MS)).toBe(true);
+    expect(whenReady).toEqual({ mark: null, isChecked: false });
+  });
+});
+
 test('restarted workers that wait for their turn are starting, and only overdue ones are late', () => {
   const hanging = [];
   let hangs = false;

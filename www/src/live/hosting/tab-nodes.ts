@@ -114,6 +114,7 @@ export class TabNodes {
     while (!this.#isStopped && !local.names.every(hasReported)) {
       await new Promise((resolve) => setTimeout(resolve, 10));
     }
+    if (!this.#isStopped) this.#startMark.finish();
   }
 
   /** Call it whenever the members have reported. */

@@ -23,6 +23,7 @@ export class StartMark {
   readonly #key: string;
   /** What this tab has stored, or '' if nothing. */
   #written = '';
+  #isFinished = false;
 
   constructor(ring: string) {
     this.#key = `dynamo.starting.${ring}`;
@@ -36,9 +37,15 @@ export class StartMark {
 
   /** Call it whenever the start may have progressed. */
   update({ total, running, isOver }: StartCounts & Pick<StartProgress, 'isOver'>): void {
-    const isMarked = !isOver && total > UNMARKED_NODES_MAX;
+    const isMarked = !isOver && !this.#isFinished && total > UNMARKED_NODES_MAX;
     const text = isMarked ? JSON.stringify({ total, running }) : '';
     if (text !== this.#written) this.#write(text);
+  }
+
+  /** All nodes have reported. They may still be connecting, but a script may now reload the page. */
+  finish(): void {
+    this.#isFinished = true;
+    if (this.#written) this.clear();
   }
 
   clear(): void {
