@@ -233,7 +233,7 @@ export class Router {
     ui.teaching = { ...visit.teaching, isShortLecture };
     ui.adjust({ layout, view });
     if (key && key !== ui.selection.key) ui.select({ tab: 'key', key });
-    if (visit.isPlaying && !guide.isLesson) playback.play();
+    if (visit.isPlaying && (!guide.isLesson || guide.phase === 'task')) playback.play();
   }
 
   // ── runs that open without `go`: by a script, the settings, the editor or the timeline ──────
