@@ -191,3 +191,12 @@ fn a_second_spelling_of_a_zone_is_a_warning_that_names_the_usual_one() {
     assert!(found[1].starts_with(r#"script[0].join.zone: "West." differs from "West""#));
     assert_eq!(found.len(), 2);
 }
+
+#[test]
+fn detours_is_checked_and_kept() {
+    let text =
+        |detours: &str| format!(r#"{{ "version": 1, "until_ms": 9, "detours": {detours} }}"#);
+    let written: serde_json::Value = serde_json::from_str(&parse(&text("true")).to_json()).unwrap();
+    assert_eq!(written["detours"], true);
+    assert_eq!(Scenario::parse(&text(r#""yes""#)).unwrap_err().path, "detours");
+}

@@ -53,6 +53,11 @@ export interface Scenario {
    */
   $schema?: string | null;
   /**
+   * Whether a reader's fault or request outside a task of the guide is a detour, which the
+   * page explains and then undoes. Default: false, so that it becomes part of the run.
+   */
+  detours?: boolean | null;
+  /**
    * The numbers to show in place of positions of `hash_space`, such as {"512": "1/8"}. They do not affect the run.
    */
   position_labels?: {

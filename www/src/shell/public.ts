@@ -9,12 +9,17 @@ import type { Theme } from '../ui/theme.js';
 /**
  * Every call is answered by the engine itself; a refusal rejects with the engine's sentence. While
  * a run is being opened calls wait for it, and where none comes they reject with the reason.
+ *
+ * A reader's fault or request is part of the run, except outside the tasks of a built-in lesson, or
+ * of a scenario with `"detours": true`. There it is a detour, which `state` and `digest` describe
+ * while it lasts. A call that advances or changes the run undoes it first.
  */
 export interface Playground {
   /**
    * Fulfilled once a run is loaded and drawn from the engine's own answers; rejected with the
    * reason when the engine cannot start. It is about what the address leads to: a later `load` has
-   * a promise of its own.
+   * a promise of its own. A live ring of more than 24 workers rejects it if the page was closed or
+   * crashed during its last start, before this promise was fulfilled.
    */
   readonly ready: Promise<void>;
   load(scenario: object | string): Promise<void>;
@@ -30,7 +35,10 @@ export interface Playground {
   step(kind: StepKind): Promise<boolean>;
   state(): Promise<WorldState>;
   digest(): Promise<string>;
-  /** The scenario as JSON text, with every command so far in its script: it repeats the run. */
+  /**
+   * The scenario as JSON text, with every command so far in its script, except those of a detour:
+   * it repeats the run.
+   */
   scenario(): Promise<string>;
 }
 

@@ -220,7 +220,7 @@ test('tasks, scripts, the editor and a scenario’s own invitation make no detou
   ui.adjust({ subject: { kind: 'scenario', id: 'held-message' } });
   await actions.load(heldMessage);
   await guide.start();
-  expect([guide.leadsAside({ message: {} }), guide.leadsAside(kill('A'))]).toEqual([false, true]);
+  expect([guide.leadsAside({ message: {} }), guide.leadsAside(kill('A'))]).toEqual([false, false]);
 });
 
 test('after a solved task, a kill is a detour, and a further request is not', async () => {

@@ -10,6 +10,7 @@ export interface ScenarioJson {
   seed?: string | number;
   config?: Record<string, unknown>;
   guide?: Step[];
+  detours?: boolean;
   script?: { at_ms: number; [act: string]: unknown }[];
   [field: string]: unknown;
 }

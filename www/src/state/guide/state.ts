@@ -74,8 +74,8 @@ export class GuideState {
   /** Whether a visitor's command would be a detour. A solved task can be tried further. */
   leadsAside(command: Command): boolean {
     if (!this.isLesson || this.detour) return this.isLesson;
-    // A scenario's own guide may invite the reader to drop a message.
-    if (command.message && this.subject.kind !== 'lesson') return false;
+    // The later steps of any other guide may rely on what the reader does.
+    if (this.lesson === undefined && !this.scenario.detours) return false;
     if (!this.step?.do) return true;
     return this.phase === 'over' && Boolean(command.crash);
   }
