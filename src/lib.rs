@@ -1,3 +1,5 @@
+// The runner of `wasm-pack test` cannot run doctests, so compiling them would only waste time.
+#![cfg(not(all(doctest, target_arch = "wasm32")))]
 //! Amazon's Dynamo (SOSP 2007): a node without I/O, and a deterministic simulator to run it in.
 //!
 //! | to | use |

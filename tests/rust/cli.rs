@@ -1,5 +1,4 @@
 //! The command line as a person and a program meet it: output, exit status, standard error.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::io::{BufRead, BufReader, Write};
 use std::process::{Command, Output, Stdio};

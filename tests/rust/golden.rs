@@ -3,7 +3,6 @@
 //! `tests/fixtures/golden.json` is the table. It is also asserted under Node and in the browsers.
 //! A change of what happens changes digests; then the commit says why and the table is written
 //! anew with `GOLDEN=write cargo test --test golden`.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::collections::BTreeMap;
 use std::fs;

@@ -1,5 +1,4 @@
 //! Every scenario of the folder is played, twice, and once more with its mechanism taken away.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::collections::BTreeSet;
 use std::path::{Path, PathBuf};

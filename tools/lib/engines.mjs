@@ -1,5 +1,5 @@
 // @ts-check
-// Runs the Rust unit tests as wasm, through wasm-pack, in Node and in every installed browser.
+// Runs the Rust tests as wasm, through wasm-pack, in Node and in every installed browser.
 
 import { dirname } from 'node:path';
 import { findChromium, findFirefox } from '../provision/browser.mjs';
@@ -13,6 +13,7 @@ import { provisionRunner, runnerOption } from '../provision/runner.mjs';
 import { heading, skip } from './parts.mjs';
 import { wasmTarget } from './paths.mjs';
 import { tee, which } from './process.mjs';
+import { withRelay } from './test-relay.mjs';
 import { Trouble } from './trouble.mjs';
 
 /**
@@ -24,6 +25,8 @@ import { Trouble } from './trouble.mjs';
 
 /** The runner skips a test program for another engine with success, so the tests are counted. */
 const TESTS_MIN = 40;
+/** The modules of tests/rust/ring, which every browser must run. */
+const TRANSPORTS = ['broadcast_channel', 'web_socket'];
 
 /**
  * Keeps WebKitGTK on its baseline compiler. With the optimising one it sometimes traps or computes
@@ -55,13 +58,15 @@ const REQUIRED = process.env.CI ? ['node', 'chromium'] : ['node'];
 
 /**
  * Runs the engines that `--only=firefox` or wasm-pack's own flags name, or else the default ones.
- * Other arguments go to wasm-pack.
+ * `partition` says what the other arguments mean.
  * @param {string[]} args
  * @param {string[]} defaults
  * @returns {Promise<number>} The exit status.
  */
 export async function engines(args, defaults) {
   const { names, rest } = select(args, defaults);
+  const { options, filters } = partition(rest);
+  const isFiltered = filters.length > 0 || options.some((it) => /^--(lib|test)(=|$)/.test(it));
   const wasmPack = await demandCargoTool('wasm-pack');
   // Debian 12 has no package of Firefox's driver.
   if (names.includes('firefox') && findFirefox()) await provisionCargoTool('geckodriver');
@@ -83,10 +88,14 @@ export async function engines(args, defaults) {
     if (driver && !given) own.push(driverFlag, driver);
     // Options for cargo go after wasm-pack's own, and before those for the tests.
     const cargo = [UNOPTIMISED, runnerOption({ inBrowser: Boolean(driver) })];
-    const others = rest.toSpliced([...rest, '--'].indexOf('--'), 0, ...cargo);
+    // The tests over WebSocket are marked as ignored, because they need the relay.
+    const ignored = filters.some((it) => /^--(include-)?ignored$/.test(it))
+      ? []
+      : ['--include-ignored'];
+    const others = [...options, ...cargo, '--', ...ignored, ...filters];
     const [program, ...line] = [...prefix, wasmPack, 'test', ...own, ...others];
-    const { code, out } = await tee(program, line, { env });
-    lines.push(verdict(name, code, out));
+    const { code, out } = await withRelay(() => tee(program, line, { env }));
+    lines.push(verdict(name, code, out, isFiltered));
   }
   heading('engines');
   console.log(lines.join('\n'));
@@ -121,6 +130,19 @@ export function select(args, defaults) {
 }
 
 /**
+ * Separates the options for wasm-pack and cargo from the arguments for the tests. Those are a name
+ * at the start, and everything after `--`.
+ * @param {string[]} args
+ * @returns {{ options: string[], filters: string[] }}
+ */
+export function partition(args) {
+  const end = [...args, '--'].indexOf('--');
+  const start = end > 0 && !args[0].startsWith('-') ? 1 : 0;
+  const filters = [...args.slice(0, start), ...args.slice(end + 1)];
+  return { options: args.slice(start, end), filters };
+}
+
+/**
  * Returns an engine's driver and the command that provides a display, or what is missing.
  * @param {string} name
  * @param {string} [given] The driver's path.
@@ -139,15 +161,25 @@ export function locate(name, given) {
 }
 
 /**
- * Returns a line that begins with ✓ if the runner succeeded and enough tests passed.
+ * Returns a line that begins with ✓ if the runner succeeded, and left out no test that it should run.
  * @param {string} name
  * @param {number} code
  * @param {string} out
+ * @param {boolean} isFiltered Whether the user has selected some of the tests.
  */
-export function verdict(name, code, out) {
-  const summaries = [...out.matchAll(/^test result: \w+\. (\d+) passed; (\d+) failed/gm)];
-  const [passed, failed] = [1, 2].map((i) => summaries.reduce((sum, row) => sum + +row[i], 0));
-  const mark = code === 0 && failed === 0 && passed >= TESTS_MIN ? '✓' : '✕';
-  const tooFew = passed < TESTS_MIN ? `, at least ${TESTS_MIN} must run` : '';
-  return `${mark} ${name}: ${passed} passed, ${failed} failed${tooFew}`;
+export function verdict(name, code, out, isFiltered = false) {
+  const summary = /^test result: \w+\. (\d+) passed; (\d+) failed; (\d+) ignored/gm;
+  const rows = [...out.matchAll(summary)];
+  const [passed, failed, ignored] = [1, 2, 3].map((i) => rows.reduce((sum, it) => sum + +it[i], 0));
+  const gaps = ignored > 0 ? [`${ignored} ignored`] : [];
+  if (isFiltered) {
+    if (passed + failed === 0) gaps.push('no test ran');
+  } else if (passed < TESTS_MIN) {
+    gaps.push(`at least ${TESTS_MIN} must run`);
+  } else if (ENGINES[name].driver) {
+    const absent = TRANSPORTS.filter((transport) => !out.includes(`test ${transport}::`));
+    gaps.push(...absent.map((transport) => `no test of ${transport} ran`));
+  }
+  const mark = code === 0 && failed === 0 && gaps.length === 0 ? '✓' : '✕';
+  return [`${mark} ${name}: ${passed} passed`, `${failed} failed`, ...gaps].join(', ');
 }

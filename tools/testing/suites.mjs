@@ -43,14 +43,18 @@ export const SUITES = {
   firefox: { needs: 'site', run: inFirefox },
   access: { needs: 'site', provision: provisionAccess, run: accessTests },
   // It uses one core, and leaves the other to the parts below.
-  'wasm-pack': { precompile: precompileEngines, run: (_, args) => engines(args, ['chromium']) },
+  'wasm-pack': {
+    needs: 'packages',
+    precompile: precompileEngines,
+    run: (_, args) => engines(args, ['chromium']),
+  },
   rust: { isBackground: true, run: rust },
   doctests: { isBackground: true, run: (_, args, exec) => doctests(args, exec) },
   clippy: { isBackground: true, run: (_, __, exec) => clippy(exec) },
   'clippy-tools': { isBackground: true, run: (_, __, exec) => clippyTools(exec) },
   rustdoc: { isBackground: true, run: (_, __, exec) => rustdoc(exec) },
   reference: { isBackground: true, run: reference },
-  engines: { run: (_, args) => engines(args, ['node', 'firefox', 'webkit']) },
+  engines: { needs: 'packages', run: (_, args) => engines(args, ['node', 'firefox', 'webkit']) },
   instructions: {
     precompile: (exec) => exec('cargo', ['build', '--release']),
     run: (_, args) => instructions(args),

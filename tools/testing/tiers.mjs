@@ -188,7 +188,7 @@ export const TIERS = {
     doctests: [],
     clippy: [],
     reference: ['tests/rust/reference/signatures.rs'],
-    'wasm-pack': [],
+    'wasm-pack': ['tests/rust/ring/'],
   },
 
   // Needed only before a release: `npm run verify`.

@@ -1,7 +1,6 @@
 //! Once warm, a put, a get and a gossip exchange allocate nothing, and bytes that came in take no
 //! more memory than they allow: counted, not believed.
 #![allow(unsafe_code, reason = "a global allocator that counts")]
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::alloc::{GlobalAlloc, Layout, System};
 use std::cell::Cell;

@@ -1,5 +1,4 @@
 //! Every refusal names the path, what was found and what is allowed. One row each.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod guide;
 mod load;

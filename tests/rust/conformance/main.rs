@@ -1,5 +1,4 @@
 //! The paper's claims, section by section, as tests named after them.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod linearizability;
 mod pbs;

@@ -1,5 +1,4 @@
 //! Real hosts over a loopback transport, with journals that a kill may tear.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod damage;
 mod deletes;

@@ -2,7 +2,6 @@
 //! its text calls right. A task ends by its solution, on other rings too; it does not end by
 //! itself, and random acts rarely end it. `tests/fixtures/solutions/` has the right answers, and
 //! the solutions of tasks that have no `do.solution`.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod course;
 mod visitor;

@@ -1,5 +1,4 @@
 //! The laws, held against drawn values.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod absurd;
 mod antientropy;

@@ -1,5 +1,4 @@
 //! The counterexample search: known answers, determinism, pruning, bounds, puzzles, command line.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod bounds;
 mod cli;

@@ -1,5 +1,4 @@
 //! Hostile runs from a seed: a safety phase under faults, then heal, then look.
-#![cfg(not(target_arch = "wasm32"))]
 
 mod additions;
 mod availability;

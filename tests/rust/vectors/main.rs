@@ -3,7 +3,6 @@
 //! They are written out here, compared with the files, and read in every engine by
 //! `src/wire/vectors.rs`. Files that change are a change of the format: once a release has spoken
 //! it, `FORMAT_VERSION` rises. `VECTORS=write cargo test --test vectors` writes them anew.
-#![cfg(not(target_arch = "wasm32"))]
 
 use std::collections::BTreeMap;
 use std::fs;
