@@ -1,5 +1,5 @@
-// How long the shop of 102 real nodes takes to start, as ratios to the site of another release.
-// Linux only.
+// How long the shop of 102 real nodes takes to start, and what it then costs, as ratios to the site
+// of another release. `--nodes` chooses another size. Linux only.
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -12,7 +12,6 @@ import { healthy, newPage, storingScript } from './shop-page.mjs';
 import { launchChromium } from './site.mjs';
 import { usageOf } from './usage.mjs';
 
-const NODES = 102;
 const SAMPLE_MS = 20_000;
 /** Long enough for every node to suspect the whole data centre. */
 const OUTAGE_MS = 10_000;
@@ -31,9 +30,9 @@ async function coresInUse() {
   return (1000 * (usageOf(/chrom/).seconds - before)) / SAMPLE_MS;
 }
 
-async function visit(page, url) {
+async function visit(page, url, nodes) {
   await page.goto(url);
-  await page.evaluate(storingScript({ nodes: NODES }));
+  await page.evaluate(storingScript({ nodes }));
   const first = await secondsUntilHealthy(page, () => page.goto(`${url}?live=shop`));
   const cores = await coresInUse();
   await chooseForEast(page, 'Switch off');
@@ -50,11 +49,11 @@ async function visit(page, url) {
 }
 
 /** Each visit has a browser of its own. */
-async function visitSite(outDir) {
+async function visitSite(outDir, nodes) {
   const server = await preview({ configFile: false, build: { outDir }, preview: { port: 0 } });
   const browser = await launchChromium();
   try {
-    return await visit(await newPage(browser), server.resolvedUrls.local[0]);
+    return await visit(await newPage(browser), server.resolvedUrls.local[0], nodes);
   } finally {
     await browser.close();
     await server.close();
@@ -62,7 +61,7 @@ async function visitSite(outDir) {
 }
 
 /** `baseline` is the other release's `dist` folder. The two sites take turns. */
-export async function measure({ baseline, runs, site = dist }) {
+export async function measure({ baseline, runs, nodes = 102, site = dist }) {
   if (!baseline || !existsSync(`${baseline}/index.html`)) {
     throw new Trouble('--baseline: give the dist folder of another release', 2);
   }
@@ -70,7 +69,7 @@ export async function measure({ baseline, runs, site = dist }) {
   const visits = [[], []];
   for (let run = 0; run < runs; run++) {
     for (const at of run % 2 ? [1, 0] : [0, 1]) {
-      visits[at].push(await visitSite(folders[at]));
+      visits[at].push(await visitSite(folders[at], Number(nodes)));
       console.error(folders[at], visits[at].at(-1));
     }
   }

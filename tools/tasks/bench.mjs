@@ -38,7 +38,7 @@ const BENCHMARKS = {
   'live-faults': { needs: [ensurePage] },
   'live-start': { needs: [ensurePage], flags: ['browser', 'nodes'] },
   'live-recovery': { needs: [ensurePage] },
-  hundred: { needs: [ensurePage], flags: ['baseline', 'runs'] },
+  hundred: { needs: [ensurePage], flags: ['baseline', 'runs', 'nodes'] },
   gossip: { needs: [ensurePage], flags: ['nodes'] },
   cloudflare: { needs: [ensureQuickPage] },
   paste: { needs: [releaseModules], key: 'paste' },
