@@ -117,7 +117,11 @@ export class Live {
     const victim = (await this.main.innerText()).replace('Kill ', '');
     const [first = '', second = ''] = replicas.filter((name) => name !== victim);
     await this.expectCopies({ [first]: 'milk', [second]: 'milk', [victim]: 'milk' });
-    await expect(this.label('Ann')).toHaveAccessibleName(/milk; ✓ Saved in [\d.]+ m?s/);
+    // Workers are held, so only a ring with a server measures a latency.
+    const saved = this.page.url().includes('via=')
+      ? /milk; ✓ Saved in [\d.]+ m?s/
+      : /milk; ✓ Saved$/;
+    await expect(this.label('Ann')).toHaveAccessibleName(saved);
     // On a busy machine a replica responds late, and the handoff of its hint replaces the quorum.
     const quorum = this.page.getByRole('img', { name: 'W = 2: 2 of 2 replies' });
     await expect(quorum.or(this.page.locator('.annotations .arrow.hinted')).first()).toBeVisible();

@@ -17,6 +17,7 @@ import type { Situation } from '../state/situation';
 import { UiState } from '../state/ui-state';
 import { connectVisit } from './acting/balancer';
 import { Client } from './acting/client';
+import { HeldRequest, type SendRequest } from './acting/held-request';
 import { Shoppers } from './acting/shoppers';
 import type { OtherTabs } from './hosting/other-tabs';
 import { StartProgress } from './hosting/start-progress';
@@ -30,7 +31,13 @@ import { LiveHealth } from './observing/health';
 import { IDLE_MINUTES, IdleLimit } from './observing/idle-limit';
 import { LastReports } from './observing/last-reports';
 import { Ledger } from './observing/ledger';
-import { type Member, membersOf, partitionOf, withPresumptions } from './observing/members';
+import {
+  isBlocked,
+  type Member,
+  membersOf,
+  partitionOf,
+  withPresumptions,
+} from './observing/members';
 import { LiveOutcomes } from './observing/outcomes';
 import { Recorder } from './observing/recorder';
 import { RecoveryReplay } from './observing/recovery-replay';
@@ -106,6 +113,8 @@ export class LiveRing extends Emitter<'reported'> {
   /** Null until the first check of health has a result. */
   situation: Situation | null = null;
   room: RingClass | null = null;
+  /** The latest request for which the ring was held. It may be over. */
+  held: HeldRequest | undefined;
   members: Member[] = [];
   zones = new ZoneOrder();
   subject: Subject = { kind: 'latest' };
@@ -149,7 +158,7 @@ export class LiveRing extends Emitter<'reported'> {
         // A request of a named client may still be waiting when the visitor turns to the shop.
         if (!this.isShop) await this.#showKey(key);
       },
-      isBlocked: (from, to) => this.#isBlocked(from, to),
+      isBlocked: (from, to) => isBlocked(this.members, from, to),
       settleMs: () => (this.reports?.intervalMs ?? 0) + 50,
       changed: () => this.update(),
     });
@@ -176,12 +185,18 @@ export class LiveRing extends Emitter<'reported'> {
     return this.subject.kind === 'shop';
   }
 
+  /** The request for which the ring is held now. */
+  get holding(): HeldRequest | undefined {
+    return this.held?.isOver ? undefined : this.held;
+  }
+
   member(name: string): Member | undefined {
     return this.members.find((member) => member.name === name);
   }
 
   async follow(subject: Subject): Promise<void> {
     this.subject = subject;
+    if (this.isShop) void this.held?.end();
     if (subject.kind === 'latest') await this.#showKey(this.#key || CART);
     else await this.#showKey(subject.kind === 'key' ? subject.key : '');
     if (this.isShop) this.health?.hurry();
@@ -201,6 +216,14 @@ export class LiveRing extends Emitter<'reported'> {
   async show(key: string): Promise<void> {
     if (this.subject.kind !== 'latest' && !this.isShop) this.subject = { kind: 'key', key };
     await this.#showKey(key);
+  }
+
+  /** Holds the ring for a request of the key in the picture. Resolves when the hold is over. */
+  async hold(send: SendRequest): Promise<void> {
+    await this.held?.end();
+    this.held = new HeldRequest(this, this.#key);
+    this.ui.changed();
+    await this.held.run(send);
   }
 
   /** Asks a running member where a key belongs. */
@@ -227,6 +250,7 @@ export class LiveRing extends Emitter<'reported'> {
 
   stop(): void {
     this.#isStopped = true;
+    void this.held?.end();
     this.replay.stop();
     this.shoppers.stop();
     this.idleLimit.stop();
@@ -333,8 +357,9 @@ export class LiveRing extends Emitter<'reported'> {
   }
 
   /** The shop draws a sample of whole requests, and replays only news and a script's requests. */
-  #onSteps(steps: readonly Step[]): void {
-    this.lastReports.onSteps(steps);
+  #onSteps(all: readonly Step[]): void {
+    this.lastReports.onSteps(all);
+    const steps = this.held?.onSteps(all) ?? all;
     if (this.isShop) this.recorder.add(steps);
     // Otherwise, the card of that client would be out of date when Ann's cart returns.
     const sentAt = this.client.requests[0]?.started_ms ?? -Infinity;
@@ -352,6 +377,7 @@ export class LiveRing extends Emitter<'reported'> {
   async #showKey(key: string): Promise<void> {
     const { reports } = this;
     if (!reports || (key === this.#key && key === reports.key)) return;
+    if (key !== this.held?.key) void this.held?.end();
     reports.key = key;
     await reports.refresh();
     if (reports.key !== key) return;
@@ -413,12 +439,5 @@ export class LiveRing extends Emitter<'reported'> {
     const via = op?.outcome === 'ok' ? this.member(op.via ?? '') : undefined;
     const isRecent = op && performance.now() < op.started_ms + REPORTED_MS;
     if (isRecent && via && victims.includes(via.name)) this.replay.takeResponse(op, via.id);
-  }
-
-  #isBlocked(from: number, to: number): boolean {
-    const sides = partitionOf(this.members)?.sides ?? [];
-    const [own, other] = [from, to].map((node) => sides.findIndex((side) => side.includes(node)));
-    const isKilled = this.members.some(({ id, state }) => id === to && state === 'killed');
-    return isKilled || (own !== other && own !== -1 && other !== -1);
   }
 }

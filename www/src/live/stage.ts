@@ -8,6 +8,7 @@ import type { RunStore } from '../state/run-store';
 import { isSame } from '../state/same';
 import { SHOP } from '../state/shop/scenario';
 import type { Client } from './acting/client';
+import type { HeldRequest } from './acting/held-request';
 import type { Shoppers } from './acting/shoppers';
 import { isCartKey } from './observing/carts';
 import type { Follower } from './observing/follower';
@@ -22,6 +23,7 @@ import type { ZoneOrder } from './observing/zone-order';
 interface StagedRing extends ObservedRing {
   readonly run: RunStore;
   readonly replay: Replay;
+  readonly holding: HeldRequest | undefined;
   readonly lastReports: LastReports;
   readonly follower: Follower;
   readonly client: Client;
@@ -58,9 +60,10 @@ export class Stage {
   }
 
   /** Moves the messages in flight. Returns whether there are any. The shop draws none. */
-  advance(now: number): boolean {
-    const { replay, run, isShop } = this.live;
-    const all = replay.flights(now);
+  advance(realNow: number): boolean {
+    const { replay, holding, run, isShop } = this.live;
+    const now = holding?.now ?? realNow;
+    const all = holding?.flights ?? replay.flights(now);
     const flights = isShop ? [] : all;
     if (this.#picture) run.frame.take(this.#picture.frame(flights, now));
     return flights.length > 0;
@@ -99,6 +102,15 @@ export class Stage {
     run.takeSnapshot(snap);
   }
 
+  /** On a held ring, it is the hold that keeps a card from changing before its arrow has landed. */
+  #replayFor(key: string): Sources['replay'] {
+    const { replay, holding } = this.live;
+    if (!this.#showsReplay(key)) return NO_REPLAY;
+    if (!holding) return replay;
+    const { requests, handoff, news } = replay;
+    return { requests, handoff, news, copiesBefore: (node) => holding.copiesBefore(node) };
+  }
+
   /** The shop replays a visitor's requests, but not those of its shoppers. */
   #showsReplay(key: string): boolean {
     const { isShop, follower, client } = this.live;
@@ -106,7 +118,7 @@ export class Stage {
   }
 
   #sources(ring: Ring): Sources {
-    const { reports, replay, faultAt, room, isShop, shoppers, follower } = this.live;
+    const { reports, faultAt, room, isShop, shoppers, follower } = this.live;
     const { lastReports, client } = this.live;
     const { story, step } = follower;
     const [members, key] = [step?.members ?? this.live.members, story?.write.key ?? this.live.key];
@@ -119,7 +131,7 @@ export class Stage {
       ring: story?.ring ?? ring,
       names: reports?.names ?? new Map(),
       outdated: members.flatMap((it) => (lastReports.isOutdated(it, client.requests) ? it.id : [])),
-      replay: this.#showsReplay(key) ? replay : NO_REPLAY,
+      replay: this.#replayFor(key),
       tints: this.#tints.of(members.map(({ name }) => name)),
       zones: this.live.zones.names,
       hasShoppers: shoppers.areRunning,

@@ -3,7 +3,7 @@
 import type { Runtime } from '../../shared/observer/protocol';
 import type { News } from '../engine/news';
 import type { Snapshot } from '../engine/protocol';
-import type { Membership, OpView, Value } from '../engine/types';
+import type { Membership, OpView, RunAction, Value } from '../engine/types';
 import { CART } from '../state/content/scenarios';
 import type { RunView } from '../state/run-store';
 import { valueText } from '../state/text';
@@ -60,6 +60,8 @@ export interface LiveFacts {
   sending?: OpView;
   /** Whether the picture is still showing that request. */
   isShowingRequest: boolean;
+  /** Set if faults have hit that request while it was held, and nothing has happened since. */
+  disturbance?: { request: OpView; node?: string; actions: RunAction[] };
   /** What the picture illustrates. */
   focus: { op?: OpView; news?: News };
   /** The key in the picture, as it may be shown. Empty while the picture shows all keys. */
@@ -88,7 +90,7 @@ export function narrateLive(run: RunView, facts: LiveFacts): Narration {
 }
 
 export function requestOf(op: OpView): RequestStatement {
-  const { client = 'The client', kind, key, outcome, need, latency_ms = 0, error = '' } = op;
+  const { client = 'The client', kind, key, outcome, need, latency_ms, error = '' } = op;
   const answers = op.answers.length >= need ? op.answers.slice(0, need) : [];
   const isEmptyRead = kind === 'get' && op.versions.length === 0 && answers.length > 0;
   return {
@@ -195,8 +197,16 @@ function restOf(facts: LiveFacts, cart: Cart): Narration {
   const usual = silent.length > 0 && !isPartitioned ? unknown : statement;
   // A node that is leaving is not drawn, but may have the only copy or complete a quorum.
   const leaving = ['empty', 'too-few-running'].includes(usual.is) ? leavingOf(facts) : undefined;
-  const told = discardOf(facts, cart) ?? activityOf(facts, cart, false);
+  const told =
+    discardOf(facts, cart) ?? disturbanceOf(facts, cart) ?? activityOf(facts, cart, false);
   return { statement: told ?? leaving ?? usual, action };
+}
+
+function disturbanceOf(facts: LiveFacts, cart: Cart): Statement | undefined {
+  if (!facts.disturbance || !cart.view) return undefined;
+  const { request, node, actions } = facts.disturbance;
+  const more = { ...settingOf(facts, cart).reported, node, snap: { ...cart.snap, actions } };
+  return { is: 'account', facts: cart.facts(request, more) };
 }
 
 /** A discarded write is told until the next write or fault. */

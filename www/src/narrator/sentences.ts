@@ -37,7 +37,8 @@ function request(one: RequestStatement): string {
   }
   const how = `${listOf(quorum)} ${kind === 'get' ? 'responded' : 'acknowledged it'}`;
   const detail = quorum.length > 0 ? `: ${how} (${quorumOf(kind, need)})` : '';
-  return `${what} took ${duration(one.latencyMs)}${detail}.`;
+  const result = one.latencyMs === undefined ? 'succeeded' : `took ${duration(one.latencyMs)}`;
+  return `${what} ${result}${detail}.`;
 }
 
 function hinted(hints: readonly Hint[]): string {

@@ -22,7 +22,8 @@ export interface RequestStatement {
   quorum: string[];
   /** Whether a read found nothing, and no replica took part in it. */
   missedReplicas: boolean;
-  latencyMs: number;
+  /** A held request has none. */
+  latencyMs: number | undefined;
   error: string;
 }
 

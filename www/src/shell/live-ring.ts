@@ -74,6 +74,7 @@ function scripting(ready: Promise<void>, use: () => Promise<LivePage>): Playgrou
     command: async (command) => {
       const page = await use();
       page.ring.recovery.isScripted = true;
+      await page.ring.held?.end();
       return page.commands.run(typeof command === 'string' ? JSON.parse(command) : command);
     },
     state: () => use().then((page) => page.state()),

@@ -2,16 +2,17 @@
 
 import { html, type TemplateResult } from 'lit';
 
-type Role = { label: string | undefined; act(): void } | { pause(): void };
+type Role = { label: string | undefined; act(): void; isDisabled?: boolean } | { pause(): void };
 
 /** Both roles share one element, so it keeps the focus. */
 export function mainButton(role: Role): TemplateResult {
   const isPause = 'pause' in role;
+  const isDisabled = !isPause && Boolean(role.isDisabled);
   const click = ({ detail }: MouseEvent): void => {
     if (!isPause) role.act();
     // The second click of a double click must not pause what the first has started.
     else if (detail < 2) role.pause();
   };
-  return html`<button class="go" ?data-pause=${isPause} ?data-announce=${!isPause}
-    @click=${click}>${isPause ? 'Pause' : role.label}</button>`;
+  return html`<button class="go" ?data-pause=${isPause} ?data-announce=${!isPause && !isDisabled}
+    aria-disabled=${isDisabled} @click=${click}>${isPause ? 'Pause' : role.label}</button>`;
 }

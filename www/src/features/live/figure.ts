@@ -6,6 +6,7 @@ import { RingFigure } from '../../ui/ring/figure';
 import type { Point } from '../../ui/ring/geometry';
 import type { OpenCount } from '../../ui/ring/side-panels';
 import type { NodeAction } from '../../ui/view';
+import { HELD_NOTE } from './hold-controls';
 
 export class LiveFigure extends RingFigure {
   constructor(
@@ -22,8 +23,9 @@ export class LiveFigure extends RingFigure {
   }
 
   protected override layers(): TemplateResult {
-    const note = html`<p class="playback-note">A recording</p>`;
-    return html`${super.layers()} ${this.ring.stage.isReplaying ? note : nothing}`;
+    const { stage, holding } = this.ring;
+    const note = holding?.op ? HELD_NOTE : stage.isReplaying && 'A recording';
+    return html`${super.layers()} ${note ? html`<p class="playback-note">${note}</p>` : nothing}`;
   }
 
   protected override showKey(key: string): void {

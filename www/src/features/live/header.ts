@@ -66,7 +66,7 @@ export class LiveHeader {
     const subject = local?.names.includes(ownName)
       ? `This tab is node ${ownName} of a live ring.`
       : 'Real nodes.';
-    return `${subject} Messages are replayed slowly.`;
+    return `${subject} Messages are shown slowly.`;
   }
 
   #menu(shown: ScreenName): TemplateResult {

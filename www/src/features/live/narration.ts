@@ -1,10 +1,11 @@
 /** Gives the narrator the facts of a live ring, and carries out the action that it offers. */
 
 import type { OpView } from '../../engine/types';
-import type { Commands } from '../../live/acting/commands';
+import { type Commands, requestFrom } from '../../live/acting/commands';
+import { canHold } from '../../live/acting/ring-hold';
 import { awaitedLeaverOf, type Member } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
-import { ANN, BOB } from '../../narrator/cart';
+import { ANN, BOB, Cart } from '../../narrator/cart';
 import { type LiveFacts, type LiveNode, narrateLive } from '../../narrator/narrator-live';
 import { type Action, commandsOf, type Narration } from '../../narrator/statements';
 import { CART } from '../../state/content/scenarios';
@@ -21,7 +22,10 @@ export const narrationOf = (ring: LiveRing, commands: Commands): Narration =>
 export async function perform(ring: LiveRing, commands: Commands, action: Action): Promise<void> {
   if ('command' in action) {
     const client = 'client' in action ? action.client : ANN;
-    await Promise.all(commandsOf(action).map((command) => commands.run(command, client)));
+    const { put, get } = action.command;
+    const request = put ? requestFrom('put', put, client) : get && requestFrom('get', get, client);
+    if (request && canHold(ring)) await ring.hold((clock) => commands.request(request, clock));
+    else await Promise.all(commandsOf(action).map((command) => commands.run(command, client)));
   } else if (action.do === 'adopt') await commands.adopt(action.nodes);
   else {
     if (ring.follower.isSearching) ring.follower.close();
@@ -29,6 +33,17 @@ export async function perform(ring: LiveRing, commands: Commands, action: Action
     ring.replay.choose(CART);
     await ring.show(CART);
   }
+}
+
+/** Leads from the shop to Ann's cart on the same nodes, and adds to it there. */
+export async function writeLive(ring: LiveRing, commands: Commands): Promise<void> {
+  await perform(ring, commands, { do: 'show-cart' });
+  const { run, members, client, key } = ring;
+  // The visitor may have left meanwhile.
+  if (!run.snap || key !== CART) return;
+  const cart = new Cart(run, run.snap, client.requests);
+  const via = cart.coordinator(members.map(({ name }) => name).filter(cart.isUp));
+  if (via) await perform(ring, commands, cart.add(via));
 }
 
 /** Returns an empty text outside a class, and where the class leaves the caption to the narrator. */
@@ -41,7 +56,7 @@ export function classCaption(ring: LiveRing, commands: Commands): string {
 }
 
 function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
-  const { visit, link, reports, local, ownName, replay, run, ui } = ring;
+  const { visit, link, reports, local, ownName, replay, holding, run, ui } = ring;
   const [[address, reason] = []] = reports?.refusals ?? [];
   const own = reports?.nodes.get(local?.supervisor(ownName)?.started?.id ?? -1)?.report;
   const last = ring.client.requests.find(({ client }) => client === ANN || client === BOB);
@@ -71,10 +86,21 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
     requests: ring.client.requests,
     sending: last && isYetToBeShown(ring, last) ? last : undefined,
     isShowingRequest:
-      shown !== undefined && shown.client === last?.client && replay.isBusyWith(shown.id),
+      shown !== undefined &&
+      shown.client === last?.client &&
+      (replay.isBusyWith(shown.id) || holding?.op === last),
+    disturbance: disturbanceOf(ring),
     focus: focusOf(run, ui.selection.key),
     key: ring.key === CART ? CART : ring.key && ui.selection.key,
   };
+}
+
+function disturbanceOf({ held, client, faultAt, situation }: LiveRing): LiveFacts['disturbance'] {
+  const [request] = client.requests;
+  if (!request || request !== held?.op || !held.disturbance) return undefined;
+  const isLatest = held.phase.is === 'over' && faultAt <= held.phase.at;
+  const actions = [...(situation?.actions ?? [])];
+  return isLatest ? { request, ...held.disturbance, actions } : undefined;
 }
 
 function nodeOf(ring: LiveRing, commands: Commands, member: Member): LiveNode {

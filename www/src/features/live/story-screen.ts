@@ -1,6 +1,7 @@
 /** Opens a followed write, or the picture of gossip. Each has a history entry, so that Back closes it. */
 
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
+import { canHold } from '../../live/acting/ring-hold';
 import type { FollowedWrite } from '../../live/observing/follower';
 import type { LiveRing } from '../../live/ring';
 import type { Topic } from '../../state/gossip';
@@ -11,12 +12,15 @@ import { storyCaption } from '../../ui/story-caption';
 
 export class StoryScreen {
   #hasEntry = false;
+  /** Whether a story has led to Ann's cart, from which Back returns to the shop. */
+  #isInCart = false;
 
   /** `focus` moves the focus to an element after the next rendering. */
   constructor(
     private readonly ring: LiveRing,
     private readonly gossip: GossipView,
     private readonly focus: (selector: string) => void,
+    private readonly writeLive: () => void,
   ) {
     addEventListener('popstate', this.#onBack);
   }
@@ -24,6 +28,12 @@ export class StoryScreen {
   stop(): void {
     this.gossip.close(true);
     removeEventListener('popstate', this.#onBack);
+  }
+
+  /** Returns the way back from the shop's live write, while its cart is shown. */
+  backButton(): TemplateResult | undefined {
+    if (!this.#isInCart || this.ring.isShop) return undefined;
+    return html`<button class="quiet" @click=${this.close}>Back to the shop</button>`;
   }
 
   open = (): void => this.ring.ui.guard(this.#open());
@@ -62,9 +72,11 @@ export class StoryScreen {
 
   #side(): TemplateResult {
     const { ui, follower } = this.ring;
+    const live = html`<button class="btn" @click=${this.#goLive}>${ui.isPhone ? 'Live write' : 'Try a live write'}</button>`;
     return html`<aside class="story-side" aria-label="One write"><h2>One recorded write</h2>
       <button class="btn story-exit" @click=${this.close}>${ui.isPhone ? 'Back' : 'Back to the shop'}</button>
       <button class="btn" @click=${this.open}>${follower.isSearching ? 'Recording…' : 'Another'}</button>
+      ${canHold(this.ring) ? live : nothing}
     </aside>`;
   }
 
@@ -82,11 +94,19 @@ export class StoryScreen {
     this.#hasEntry = true;
   }
 
+  #goLive = (): void => {
+    this.#isInCart = true;
+    this.ring.follower.close();
+    this.writeLive();
+  };
+
   #move = (by: number): void => this.ring.follower.move(by);
 
   #onBack = (): void => {
     this.#hasEntry = false;
-    const wasOpen = this.ring.follower.story ?? this.gossip.topic;
+    const wasOpen = this.#isInCart || (this.ring.follower.story ?? this.gossip.topic);
+    if (this.#isInCart) this.ring.ui.guard(this.ring.follow({ kind: 'shop' }));
+    this.#isInCart = false;
     this.ring.follower.close();
     this.gossip.close();
     if (wasOpen) this.focus('.shop-caption, .follow-gossip');

@@ -1,5 +1,6 @@
 /** What a user or a script does to a live ring: requests, faults, joins and leaves. */
 
+import type { Timers } from '../../../shared/host/clock';
 import { checkKey } from '../../../shared/key';
 import type { Sides } from '../../../shared/links/partition';
 import { NoResponse } from '../../../shared/observer/calls';
@@ -18,12 +19,14 @@ import type { Windows } from '../hosting/windows';
 import { type Member, partitionOf, restartsAt, strandedOf } from '../observing/members';
 import type { ObservedRing } from '../observing/observed-ring';
 import type { Client, Request } from './client';
+import type { HeldRequest } from './held-request';
 
 interface Target extends ObservedRing {
   readonly client: Client;
   readonly local: LocalNodes | null;
   readonly windows: Windows | null;
   readonly ownName: string;
+  readonly held?: HeldRequest | undefined;
 }
 
 type Verb = OpKind | LiveFaultVerb | 'heal' | 'join' | 'leave';
@@ -46,6 +49,15 @@ const sentence = (text: string): string => `${text.replace(/\.$/, '')}.`;
 function isTrue(field: string, value: unknown): boolean {
   if (typeof value === 'boolean') return value;
   throw new Error(`${field}: found ${JSON.stringify(value)}, allowed true or false`);
+}
+
+type Unrouted = Omit<Request, 'via'> & { via?: string };
+
+/** The node validates the fields. */
+export function requestFrom(kind: OpKind, form: Form<OpKind>, client: string): Unrouted {
+  const { key, value, context, via } = form as Request;
+  const metadata = kind === 'put' ? ((form as Request).metadata ?? undefined) : undefined;
+  return { kind, key, value, metadata, context, via, client };
 }
 
 /** The ring has refused a removal, which only force can overrule. */
@@ -85,15 +97,15 @@ export class Commands {
     return (await handle(verb as Verb)) ?? '';
   }
 
-  /** The node validates the fields. */
   #send(kind: OpKind, form: Form<OpKind>, client: string): string {
-    const { key, value, context, via } = form as Request;
-    const metadata = kind === 'put' ? ((form as Request).metadata ?? undefined) : undefined;
-    return this.request({ kind, key, value, metadata, context, via, client }).op.id;
+    return this.request(requestFrom(kind, form, client)).op.id;
   }
 
-  /** Sends a request to `via` if the page has a link to it, and otherwise to any running node. */
-  request(request: Omit<Request, 'via'> & { via?: string }): { op: OpView; done: Promise<void> } {
+  /**
+   * Sends a request to `via` if the page has a link to it, and otherwise to any running node. A held
+   * request brings the `clock` for its timeout. Any other ends a hold first.
+   */
+  request(request: Unrouted, clock?: Timers): { op: OpView; done: Promise<void> } {
     const ring = this.#ring;
     checkKey(request.key ?? '');
     const named = request.via ? this.#member(request.via) : undefined;
@@ -105,9 +117,10 @@ export class Commands {
         `${node.name} runs an older release, which cannot take metadata from this page. Leave the metadata out, or choose another node.`,
       );
     }
-    const { op, done } = ring.client.send({ ...request, via: node.name }, (sent) =>
-      this.#reports.call(node.id, 'request', sent, REQUEST_TIMEOUT_MS),
-    );
+    const { op, done } = ring.client.send({ ...request, via: node.name }, async (sent) => {
+      if (!clock && ring.held) await ring.held.end();
+      return this.#reports.call(node.id, 'request', sent, REQUEST_TIMEOUT_MS, clock);
+    });
     ring.ui.changed();
     return { op, done: done.then(() => ring.ui.changed()) };
   }
@@ -122,8 +135,10 @@ export class Commands {
       return;
     }
     const { faults } = this.#reports;
-    await this.#inject(kind === 'restart' ? kind : 'kill', [member], (id) =>
-      kind === 'restart' ? faults.restart(id) : faults.kill(id, kind, faults.endOfNew([id])),
+    await this.#betweenHops(kind === 'restart' ? undefined : name, () =>
+      this.#inject(kind === 'restart' ? kind : 'kill', [member], (id) =>
+        kind === 'restart' ? faults.restart(id) : faults.kill(id, kind, faults.endOfNew([id])),
+      ),
     );
   }
 
@@ -154,6 +169,7 @@ export class Commands {
 
   /** Starts these nodes here, from a closed tab's journals. A closed data centre returns whole. */
   async adopt(names: readonly string[]): Promise<void> {
+    await this.#ring.held?.end();
     const [{ windows }, { storedZones }] = [this.#ring, this.#local];
     const zones = new Set(names.flatMap((name) => storedZones.get(name) ?? []));
     await Promise.all(
@@ -181,9 +197,13 @@ export class Commands {
     const isTotal = this.#ring.members.every(({ id }) => sides.flat().includes(id));
     const reporting = [...left, ...right].filter(({ observed }) => observed?.report);
     const { faults } = this.#reports;
-    faults.setPartition({ sides, isTotal, endsAt: faults.endOfNew(reporting.map(({ id }) => id)) });
+    const endsAt = faults.endOfNew(reporting.map(({ id }) => id));
+    const [isolated] = [one, other].find(({ length }) => length === 1) ?? [];
     try {
-      await this.#inject('partition', reporting, (id) => faults.update(id));
+      await this.#betweenHops(isolated, () => {
+        faults.setPartition({ sides, isTotal, endsAt });
+        return this.#inject('partition', reporting, (id) => faults.update(id));
+      });
     } catch (error) {
       await this.heal().catch(() => undefined);
       throw error;
@@ -211,7 +231,7 @@ export class Commands {
   }
 
   heal(): Promise<void> {
-    return this.#replacePartition('heal', null);
+    return this.#betweenHops(undefined, () => this.#replacePartition('heal', null));
   }
 
   #replacePartition(subject: string, partition: TimedPartition | null): Promise<void> {
@@ -254,6 +274,7 @@ export class Commands {
     // A script's zone has always been ignored in a ring without zones.
     const zone = usual && (given || usual);
     this.#adding.push(zone ?? '');
+    await this.#ring.held?.end();
     await this.#local.add(taken, { seed, seedAddress, config, zone }).finally(() => {
       this.#adding.splice(this.#adding.indexOf(zone ?? ''), 1);
     });
@@ -267,6 +288,7 @@ export class Commands {
 
   /** Removes a member for good. One that is running transfers its data first (§4.8.1). */
   async remove(name: string, isForced = false): Promise<void> {
+    await this.#ring.held?.end();
     const leaving = strandedOf(this.#ring.members)?.nodes.find((one) => one.name === name);
     const member = leaving ?? this.#member(name);
     const isReachable =
@@ -283,6 +305,11 @@ export class Commands {
       .call(id, 'remove', removal, REMOVAL_TIMEOUT_MS)
       .catch(refuse);
     if (abandoned) this.#ring.ui.say(`The ${abandonedText(abandoned)}.`);
+  }
+
+  /** `node` is the one that the fault hits, if there is just one. */
+  #betweenHops(node: string | undefined, fault: () => Promise<void>): Promise<void> {
+    return this.#ring.held?.betweenHops(node, fault) ?? fault();
   }
 
   /** Sends a fault to each member. `subject` names it in the error if any of them fails. */

@@ -60,7 +60,9 @@ export class Shoppers {
   readonly throttle = new Throttle();
   readonly #options: ShoppersOptions;
   /** The carts that are being visited. A cart has one shopper at a time. */
-  readonly #visited = new Set<number>();
+  readonly #visited = new Map<number, Promise<void>>();
+  /** No visit begins while anybody keeps the shoppers waiting. */
+  readonly #waitingFor = new Set<object>();
   #timer: ReturnType<typeof setInterval> | undefined;
   #limit: ReturnType<typeof setTimeout> | undefined;
   #hasExpired = false;
@@ -109,6 +111,16 @@ export class Shoppers {
     this.#timer = undefined;
   }
 
+  /** Begins no visit until `goOn` is called with the same `reason`. Resolves when none is left. */
+  async wait(reason: object): Promise<void> {
+    this.#waitingFor.add(reason);
+    await Promise.allSettled(this.#visited.values());
+  }
+
+  goOn(reason: object): void {
+    this.#waitingFor.delete(reason);
+  }
+
   #expire = (): void => {
     this.stop();
     this.#hasExpired = true;
@@ -117,7 +129,7 @@ export class Shoppers {
 
   /** A hidden page sends nothing, so that an edge ring can go to sleep. */
   #tick = (): void => {
-    if (document.hidden) return;
+    if (document.hidden || this.#waitingFor.size > 0) return;
     while (this.#fill.begun < CARTS && this.#visited.size < FILL_BATCH) void this.#fillNext();
     if (this.isFilling) return;
     const now = performance.now();
@@ -135,9 +147,10 @@ export class Shoppers {
 
   async #visit(cart: number, writes: boolean): Promise<void> {
     if (this.#visited.has(cart)) return;
-    this.#visited.add(cart);
+    const visit = this.#shop(cart, writes);
+    this.#visited.set(cart, visit);
     try {
-      await this.#shop(cart, writes);
+      await visit;
     } catch (error) {
       this.#options.onError(error);
     } finally {

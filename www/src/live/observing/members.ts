@@ -109,6 +109,14 @@ export function partitionOf(members: readonly Member[]): TimedPartition | null {
   return { sides: sides as Sides, isTotal: partition.isTotal, endsAt };
 }
 
+/** Whether a message between these nodes cannot arrive. */
+export function isBlocked(members: readonly Member[], from: number, to: number): boolean {
+  const sides = partitionOf(members)?.sides ?? [];
+  const [own, other] = [from, to].map((node) => sides.findIndex((side) => side.includes(node)));
+  const isKilled = members.some(({ id, state }) => id === to && state === 'killed');
+  return isKilled || (own !== other && own !== -1 && other !== -1);
+}
+
 /** Returns the partitions that a removal waits for, if all running members report some. */
 export function strandedOf(members: readonly Member[]): Stranded | null {
   const reports = members.flatMap(({ observed }) => observed?.report?.node ?? []);

@@ -270,6 +270,7 @@ export class Picture {
 
   #op(request: ShownRequest): OpView {
     const { exchange, client, op, key, value, need, outcome, shownAt, found } = request;
+    const latency_ms = request.isHeld ? undefined : request.latencyMs;
     const written = value === null ? null : this.#masked(value);
     const answers = request.acknowledgements.map(({ node, standsInFor }) => ({
       node: this.#name(node),
@@ -292,8 +293,8 @@ export class Picture {
       coordinator: need > 0 ? this.#name(request.via) : undefined,
       value: text,
       // It ends when it was shown, which is later than the activities that were shown before it.
-      started_ms: shownAt - request.latencyMs,
-      latency_ms: request.latencyMs,
+      started_ms: shownAt - (latency_ms ?? 0),
+      latency_ms,
       error: request.error ?? undefined,
       got: answers.length,
       versions: found ? this.#siblings(found) : stored,
@@ -363,8 +364,8 @@ export class Picture {
   }
 }
 
-const isDrawn = ({ outcome, shownAt }: ShownRequest): boolean =>
-  outcome !== 'pending' || performance.now() - shownAt < PENDING_MS;
+const isDrawn = ({ outcome, shownAt, isHeld }: ShownRequest): boolean =>
+  outcome !== 'pending' || isHeld || performance.now() - shownAt < PENDING_MS;
 
 /** Stands for siblings that a report only counts. */
 const placeholders = (count: number): Version[] =>

@@ -36,6 +36,8 @@ export interface ShownRequest {
   need: number;
   acknowledgements: { node: number; standsInFor: number | null }[];
   outcome: Outcome;
+  /** Whether it ran on a held ring, whose clocks measure no latency and no timeout. */
+  isHeld?: boolean;
   /** As the node measured it. */
   latencyMs: number;
   error: string | null;
@@ -188,8 +190,29 @@ export class Replay {
   end(): void {
     this.endedAt = performance.now();
     this.interrupted = undefined;
-    this.#flights = [];
-    for (let next = this.#next(); next; next = this.#next()) this.#showAtOnce(next);
+    this.#skipAll();
+  }
+
+  /** Clears the picture for a held request of this key. */
+  skipTo(key: string): void {
+    this.choose(key);
+    this.#skipAll();
+  }
+
+  /** Shows the events of a held ring at once. Its messages are drawn as they are released. */
+  showHeld(steps: readonly Step[], key: string): void {
+    for (const step of steps) {
+      this.#apply({ id: step.event.exchange ?? '', key }, step, performance.now());
+      if (isRequest(step) && this.requests[0]) this.requests[0].isHeld = true;
+    }
+  }
+
+  /** Shows that the client of one of these exchanges has given up, unless it has had a response. */
+  showTimeout(exchanges: ReadonlySet<string>): void {
+    const request = this.requests.find(({ exchange }) => exchanges.has(exchange));
+    if (request?.outcome !== 'pending') return;
+    request.outcome = 'timeout';
+    request.shownAt = performance.now();
   }
 
   /**
@@ -321,6 +344,11 @@ export class Replay {
     this.#remove(exchange);
   }
 
+  #skipAll(): void {
+    this.#flights = [];
+    for (let next = this.#next(); next; next = this.#next()) this.#showAtOnce(next);
+  }
+
   /** After `end`, late steps may have queued another exchange with the same id. */
   #remove(exchange: Exchange): void {
     if (this.#queue.get(exchange.id) === exchange) this.#queue.delete(exchange.id);
@@ -393,7 +421,7 @@ export class Replay {
     return { id: this.#nextFlight++, from, to, kind, hintFor, isLost, sentAt: performance.now() };
   }
 
-  #apply(exchange: Exchange, step: Step, shownAt: number): void {
+  #apply(exchange: Pick<Exchange, 'id' | 'key'>, step: Step, shownAt: number): void {
     const { node, client } = step;
     const { detail } = step.event;
     if (detail.type === 'request') {

@@ -203,13 +203,13 @@ export function loadLabels(run: RunView, before?: readonly number[]): NodeLabel[
 }
 
 function resultOf(op: OpView, hasLatency: boolean, isLost: boolean): string {
-  const { kind, outcome, stale, versions, latency_ms = 0 } = op;
+  const { kind, outcome, stale, versions, latency_ms } = op;
   if (outcome === 'pending') return kind === 'get' ? 'Reading…' : 'Saving…';
   if (outcome !== 'ok') return outcome === 'timeout' ? '✕ Timed out' : '✕ Rejected';
   if (isLost && (stale || kind === 'put')) return '✕ Saved write is lost';
   if (stale) return 'Stale read';
   if (kind === 'get' && versions.length > 1) return `✓ Read ${versions.length} versions`;
-  return `✓ ${kind === 'get' ? 'Read' : 'Saved'}${hasLatency ? ` in ${duration(latency_ms)}` : ''}`;
+  return `✓ ${kind === 'get' ? 'Read' : 'Saved'}${hasLatency && latency_ms !== undefined ? ` in ${duration(latency_ms)}` : ''}`;
 }
 
 function remarkText(one: ClientRemark): string {

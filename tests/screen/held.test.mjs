@@ -1,0 +1,246 @@
+// A request on a held ring: what is drawn, which clocks stop, and the ways in which a hold ends.
+
+import { beforeAll, expect, test } from 'vitest';
+import { LEASE_MS, QUEUE_MAX } from '../../www/src/engine/peer/hold';
+import { perform, writeLive } from '../../www/src/features/live/narration';
+import { UNATTENDED_MS } from '../../www/src/live/acting/held-request';
+import { clientLabels } from '../../www/src/ui/ring/labels';
+import { loadModule } from '../stack/world.mjs';
+import { ALL, caption, finish, holdersOf, pauseAfter, stopped, withCart } from './held.mjs';
+import { expectNothingLost, shown, withShop } from './shop.mjs';
+import { CART, settingsOf, withVisit } from './visit.mjs';
+
+beforeAll(loadModule);
+
+const NODES = [...'ABCDEF'];
+const READ = { do: 'read', command: { get: { key: CART, via: 'A' } } };
+
+const suspicions = ({ ring }) =>
+  ring.members.flatMap(({ observed }) => observed.report.node?.suspects ?? []);
+const cards = ({ ring: { run } }) => run.snap.key.holders.map(({ node }) => run.nodeName(node));
+const annsCard = ({ ring }) => clientLabels(ring.run.snap.ops, true)[0].lines.at(-1).text;
+
+function arrowsOf({ ring }, flights) {
+  const name = (id) => ring.reports.names.get(id);
+  return flights.map(({ from, to, isLost }) => name(from) + (isLost ? '✕' : '→') + name(to)).sort();
+}
+
+test('a write is drawn as it happens, and shows no latency', () =>
+  withCart(async (one) => {
+    const { ring, world } = one;
+    const op = await pauseAfter(one, 0);
+    await world.scheduler.pass(3_000);
+    expect([stopped(one), holdersOf(one, 'milk'), cards(one)]).toEqual([NODES, ['A'], ['A']]);
+
+    await one.run('continue', () => ring.held.setPaused(false));
+    await world.scheduler.until(() => ring.held.hops === 1, 5_000, 10);
+    expect(arrowsOf(one, ring.held.flights)).toEqual(['A→B', 'A→C']);
+    // The packets have arrived, and the cards wait for the arrows.
+    expect([holdersOf(one, 'milk'), cards(one)]).toEqual([[...'ABC'], ['A']]);
+    expect([op.outcome, annsCard(one)]).toEqual(['pending', 'Saving…']);
+
+    const hops = (await finish(one)).flatMap(({ flights }) => (flights ? [flights] : []));
+    expect(arrowsOf(one, hops[1])).toEqual(['B→A', 'C→A']);
+    expect([hops.length, annsCard(one), stopped(one)]).toEqual([2, '✓ Saved', []]);
+    // Nothing is replayed afterwards.
+    const isDrawn = () => ring.replay.flights(performance.now()).length > 0;
+    expect(await world.scheduler.until(isDrawn, 5_000)).toBe(false);
+
+    await pauseAfter(one, 0, READ);
+    await finish(one);
+    expect(caption(one)).toMatch(/^Ann’s read of cart:ann succeeded: A and [BC] responded/);
+  }));
+
+test('an isolated replica loses its packet, and time runs until a fallback node gets a hint', () =>
+  withCart(async (one) => {
+    await pauseAfter(one, 0);
+    await one.run('isolate', () => one.commands.partition(['B'], [...'ACDEF']));
+    const phases = await finish(one);
+    const shown = phases.flatMap(({ flights, skippedMs }) =>
+      flights ? arrowsOf(one, flights).join() : skippedMs ? 'time runs' : [],
+    );
+    // D does not suspect B until its first handoff has failed.
+    expect(shown.join(' ')).toBe('A→C,A✕B C→A time runs A→D D→A time runs D✕B');
+    expect(holdersOf(one, 'milk')).toEqual(['A', 'C', 'D for B']);
+    expect(caption(one)).toMatch(/^Ann’s write succeeded without B/);
+  }));
+
+test('a hold ends although a handoff is retried for ever', () =>
+  withCart(async (one) => {
+    await pauseAfter(one, 0);
+    // Gossip keeps telling D that B is up.
+    await one.run('cut', () => one.commands.partition(['B'], ['A', 'D']));
+    await finish(one);
+    expect([holdersOf(one, 'milk'), stopped(one)]).toEqual([['A', 'C', 'D for B'], []]);
+  }));
+
+test.each(ALL ? [0, 1, 2] : [1])('a pause of 90 seconds after %i hops changes nothing', (hops) =>
+  withCart(async (one) => {
+    const op = await pauseAfter(one, hops);
+    await one.world.scheduler.pass(90_000);
+    expect([stopped(one), one.ring.run.snap.ops.length]).toEqual([NODES, 1]);
+    await finish(one);
+    expect([op.outcome, annsCard(one)]).toEqual(['ok', '✓ Saved']);
+    expect(await one.world.scheduler.until(() => suspicions(one)[0], 15_000)).toBe(false);
+    expect(holdersOf(one, 'milk')).toEqual([...'ABC']);
+  }),
+);
+
+test('after a pause of 90 seconds, a read still repairs a stale replica', () =>
+  withCart(async (one) => {
+    const { commands, ring, world } = one;
+    // A crashes with the only copy, so no node has a hint.
+    await pauseAfter(one, 0);
+    await one.run('kill', () => commands.fault('A', 'kill'));
+    await finish(one);
+    await one.run('restart', () => commands.restart('A'));
+    await world.scheduler.pass(1_500);
+    const op = await pauseAfter(one, 1, READ);
+    await world.scheduler.pass(90_000);
+    expect(holdersOf(one, 'milk')).toEqual(['A']);
+    const phases = await finish(one);
+    // A node that had assumed a suspension would defer the repair until time has run.
+    expect(phases.filter(({ skippedMs }) => skippedMs)).toEqual([]);
+    expect([op.outcome, ring.held.hops, holdersOf(one, 'milk')]).toEqual(['ok', 4, [...'ABC']]);
+  }));
+
+test('a node that restarts during a hold starts held, and gossip is dated rightly afterwards', () =>
+  withCart(async (one) => {
+    const { commands, ring, world } = one;
+    const op = await pauseAfter(one, 0);
+    await one.run('kill', () => commands.fault('B', 'kill'));
+    await one.run('pause', () => ring.held.setPaused(true));
+    await world.scheduler.pass(30_000);
+    await one.run('restart', () => commands.restart('B'));
+    await one.run('pause', () => ring.held.setPaused(true));
+    await world.scheduler.pass(30_000);
+    expect(stopped(one)).toEqual(NODES);
+    await finish(one);
+    expect([op.outcome, holdersOf(one, 'milk')]).toEqual(['ok', [...'ABC']]);
+
+    // B's clock is half a minute behind real time, and the others' a whole one.
+    for (const { observed } of ring.members) {
+      expect(observed.reportedAt - observed.report.node.now_ms).toBeCloseTo(0, -2);
+    }
+    const since = performance.now();
+    const record = () => one.gossip.record(ring.member('B').id, 0);
+    const { value: read } = await world.scheduler.settle(one.thread.run(record));
+    await world.scheduler.pass(8_000);
+    const { entries } = await read();
+    const heard = entries.filter(({ kind, from }) => kind === 'heartbeat' && from !== undefined);
+    expect(new Set(heard.map(({ node }) => node)).size).toBe(5);
+    for (const { at_ms } of heard) expect(at_ms - since).toBeGreaterThan(0);
+  }));
+
+const ENDINGS = {
+  'leaving Ann’s cart': (one) => one.run('leave', () => one.ring.follow({ kind: 'shop' })),
+  'two minutes without a press': async ({ world, ring }) => {
+    await world.scheduler.pass(UNATTENDED_MS - 1_000);
+    expect(ring.held.isOver).toBe(false);
+    await world.scheduler.pass(1_000);
+    expect(ring.ui.notice).toMatch(/^Nothing was pressed for two minutes/);
+  },
+  'the form': (one) => one.run('form', () => one.form.send('put', 'other', 'tea')),
+  'a new node': (one) => one.run('add', () => one.commands.addNode()),
+  'a node from elsewhere': async ({ world, ring }) => {
+    void world.addWorker({ config: world.config });
+    await world.scheduler.pass(500);
+    expect(ring.ui.notice).toMatch(/^Another tab or node has contacted the ring/);
+  },
+  'an observer from elsewhere': ({ world }) => world.openPage(),
+  'a page that goes silent': async (one) => {
+    one.thread.pause();
+    await one.world.scheduler.pass(LEASE_MS + 100);
+    expect(stopped(one)).toEqual([]);
+    one.thread.resume();
+  },
+  'a full queue': async ({ world }) => {
+    const how = { context: '', r: 0, w: 0, timeoutMs: 0 };
+    for (let i = 0; i <= QUEUE_MAX / 2; i++) {
+      void world.machine('A').inspect((host) => host.get(Buffer.from(CART), how));
+      await world.scheduler.pass(2);
+    }
+  },
+};
+
+test.each(Object.keys(ENDINGS))('%s ends a hold, and nothing is lost', (ending) =>
+  withCart(async (one) => {
+    const { ring, commands, world } = one;
+    const request = async (form) => {
+      const { value } = await world.scheduler.settle(
+        one.thread.run(async () => {
+          const { op, done } = commands.request({ ...form, client: 'Cy' });
+          return done.then(() => op);
+        }),
+      );
+      expect(value.outcome).toBe('ok');
+      return value.versions.map((version) => version.value);
+    };
+    await request({ kind: 'put', key: 'before', value: 'jam' });
+    await world.scheduler.pass(4_000);
+    await one.run('show', () => perform(ring, commands, { do: 'show-cart' }));
+    const op = await pauseAfter(one, 1);
+    await ENDINGS[ending](one);
+    await world.scheduler.pass(500);
+    expect([ring.held.isOver, stopped(one), op.outcome]).toEqual([true, [], 'ok']);
+
+    await request({ kind: 'put', key: 'after', value: 'figs' });
+    for (const [key, value] of Object.entries({ before: 'jam', [CART]: 'milk', after: 'figs' })) {
+      expect(await request({ kind: 'get', key, via: 'F' })).toEqual([value]);
+    }
+    expect(suspicions(one)).toEqual([]);
+  }),
+);
+
+test('a ring that another page watches is not held', () =>
+  withCart(async (one) => {
+    await one.world.openPage();
+    await one.press();
+    expect([one.ring.held.op, one.ring.ui.notice, stopped(one)]).toEqual([undefined, '', []]);
+    expect(one.ring.client.requests[0].outcome).toBe('ok');
+  }));
+
+test('neither a script, nor the form, nor a ring with a server is held', async () => {
+  await withCart(async (one) => {
+    await one.run('script', () => one.commands.run({ put: { key: CART, value: 'tea' } }));
+    await one.run('form', () => one.form.send('get', CART, ''));
+    expect(one.ring.held).toBeUndefined();
+  });
+  await withVisit({ seed: 0, hosts: 'durable-object', settings: settingsOf(0) }, async (one) => {
+    await one.run('add', () => one.commands.addNode());
+    await one.world.scheduler.pass(10_000);
+    await one.press();
+    expect(one.ring.held).toBeUndefined();
+  });
+});
+
+test('the shoppers wait for the shop’s live write, whose coordinator is killed', () =>
+  withShop({}, async (one) => {
+    const { ring, commands, world } = one;
+    await shown(one, 'Kill E');
+    void one.thread.run(() => writeLive(ring, commands));
+    await world.scheduler.until(() => ring.held?.hops === 1, 10_000, 10);
+    await one.run('pause', () => ring.held.setPaused(true));
+    const { op } = ring.held;
+    const before = ring.outcomes.counts;
+    await world.scheduler.pass(60_000);
+    expect([stopped(one).length, ring.outcomes.counts]).toEqual([12, before]);
+
+    await one.run('kill', () => commands.fault(op.via, 'kill'));
+    await finish(one);
+    expect(caption(one)).toMatch(
+      new RegExp(
+        `^${op.via} went down before it answered, so Ann’s write timed out. Yet .* store it`,
+      ),
+    );
+    expect(holdersOf(one, 'milk')).toHaveLength(3);
+
+    await one.run('back', () => ring.follow({ kind: 'shop' }));
+    await world.scheduler.pass(10_000);
+    const { changes } = ring.outcomes.counts;
+    expect([changes.failed, changes.acknowledged > 50]).toEqual([0, true]);
+    expect(ring.shoppers.throttle.isLowered).toBe(false);
+    await one.run('restart', () => commands.restart(op.via));
+    await world.scheduler.pass(10_000);
+    await expectNothingLost(one);
+  }));

@@ -1,0 +1,163 @@
+/**
+ * Holds all nodes of a ring together. `engine/peer/hold.ts` does it for one.
+ *
+ * Like a discrete-event simulator, it alternates between two moves: release some packets, or advance
+ * every clock to the earliest timer. Before each move the ring must be at a standstill, or a timeout
+ * could overtake a response that is only waiting for a disk or for the processor.
+ */
+
+import { StoppableClock } from '../../../shared/host/clock';
+import type { HeldStatus, HoldBreak, HoldCommand, WaitingPacket } from '../../engine/peer/hold';
+import type { LocalNodes } from '../../engine/peer/local-nodes';
+import type { Reports } from '../../engine/peer/reports';
+import type { NodeHoldStatus, Supervisor } from '../../engine/peer/supervisor';
+import type { Member } from '../observing/members';
+
+export interface HoldableRing {
+  readonly reports: Reports | null;
+  readonly local: LocalNodes | null;
+  readonly members: Member[];
+}
+
+export interface HeldPacket extends WaitingPacket {
+  from: number;
+}
+
+/** No node has work left, and no packet is on its way. */
+export interface Standstill {
+  running: number[];
+  waiting: HeldPacket[];
+  nextTimerMs: number;
+}
+
+/** `stuck`: the ring has not come to a standstill. */
+export type RingHoldBreak = HoldBreak | 'stuck';
+
+/** A fifth of the workers' lease. */
+const RENEW_MS = 2_000;
+const RECHECK_MS = 4;
+/** A worker that restarts on a busy machine needs seconds. */
+const STANDSTILL_MS = 20_000;
+
+export const sleep = (ms: number): Promise<void> =>
+  new Promise((resolve) => setTimeout(resolve, ms));
+
+/** Whether every running member is a worker of this tab, and all of them have found each other. */
+export function canHold({ reports, local, members }: HoldableRing): boolean {
+  if (!reports || !local || reports.isRemote) return false;
+  const running = members.filter(({ state }) => state === 'up');
+  const isReady = ({ id, isLocal, observed }: Member) =>
+    isLocal &&
+    running.every((other) => other.id === id || observed?.report?.links.includes(other.id));
+  const isDown = ({ state, isLocal, observed }: Member) =>
+    state === 'killed' || (!isLocal && observed?.isSilent);
+  return (
+    running.length > 0 &&
+    members.every((member) => (member.state === 'up' ? isReady(member) : isDown(member))) &&
+    local.names.every((name) => members.some((member) => member.name === name))
+  );
+}
+
+/**
+ * Detects termination by counting packets on each link. The statuses are taken at different moments,
+ * but an idle node resumes only for a packet, and the counts would show that packet.
+ */
+function isStandstill(nodes: ReadonlyMap<number, HeldStatus>): boolean {
+  const isEmpty = (from: number, to: number): boolean => {
+    const sent = nodes.get(from)?.counts[to]?.sent;
+    return sent !== undefined && sent === nodes.get(to)?.counts[from]?.received;
+  };
+  return [...nodes].every(
+    ([from, { isIdle }]) =>
+      isIdle && [...nodes.keys()].every((to) => to === from || isEmpty(from, to)),
+  );
+}
+
+export class RingHold {
+  /** The page's clock for the timeouts of its own requests. It stops and advances with the nodes'. */
+  readonly clock = new StoppableClock();
+  readonly #supervisors = new Map<number, Supervisor>();
+  readonly #observer: number;
+  readonly #onBreak: (reason: RingHoldBreak) => void;
+  #state: { is: 'new' | 'held' } | { is: 'ended'; released: Promise<unknown> } = { is: 'new' };
+  #renewal: ReturnType<typeof setInterval> | undefined;
+
+  /** `onBreak` is called if the hold ends without a call of `end`. */
+  constructor({ reports, local }: HoldableRing, onBreak: (reason: RingHoldBreak) => void) {
+    this.#observer = reports?.observerId ?? -1;
+    this.#onBreak = onBreak;
+    for (const name of local?.names ?? []) {
+      const supervisor = local?.supervisor(name);
+      if (supervisor?.started) this.#supervisors.set(supervisor.started.id, supervisor);
+    }
+  }
+
+  get isHeld(): boolean {
+    return this.#state.is === 'held';
+  }
+
+  /** Returns false if a node refuses. All of them then run as before. */
+  async begin(): Promise<boolean> {
+    if (this.#state.is !== 'new') return false;
+    this.#state = { is: 'held' };
+    this.clock.stop();
+    this.#renewal = setInterval(() => void this.#tell(() => ({ do: 'renew' })), RENEW_MS);
+    const parties = { observer: this.#observer, nodes: [...this.#supervisors.keys()] };
+    const statuses = await Promise.all(
+      [...this.#supervisors.values()].map((one) => one.beginHold(parties, this.#break)),
+    );
+    if (statuses.some(({ is }) => is === 'running' || is === 'starting')) await this.end();
+    return this.isHeld;
+  }
+
+  /** Resolves when every node runs freely again. */
+  async end(): Promise<void> {
+    if (this.#state.is !== 'ended') {
+      clearInterval(this.#renewal);
+      this.clock.resume();
+      this.#state = { is: 'ended', released: this.#tell(() => ({ do: 'end' })) };
+    }
+    await this.#state.released;
+  }
+
+  /** Waits for a standstill. Returns nothing if the hold ends first. */
+  async standstill(): Promise<Standstill | undefined> {
+    for (const limit = performance.now() + STANDSTILL_MS; this.isHeld; await sleep(RECHECK_MS)) {
+      const statuses = await this.#tell(() => ({ do: 'renew' }));
+      const held = new Map(statuses.flatMap(([id, it]) => (it.is === 'held' ? [[id, it]] : [])));
+      const isWhole = statuses.every(([, { is }]) => is === 'held' || is === 'down');
+      if (this.isHeld && isWhole && isStandstill(held)) {
+        return {
+          running: [...held.keys()],
+          waiting: [...held].flatMap(([from, it]) => it.waiting.map((one) => ({ ...one, from }))),
+          nextTimerMs: Math.min(...[...held.values()].map(({ nextTimerMs }) => nextTimerMs)),
+        };
+      }
+      if (performance.now() > limit) this.#break('stuck');
+    }
+    return undefined;
+  }
+
+  async release(packets: readonly HeldPacket[]): Promise<void> {
+    const idsAt = (node: number) => packets.flatMap(({ from, id }) => (from === node ? id : []));
+    await this.#tell((node) => ({ do: 'release', packets: idsAt(node) }));
+  }
+
+  async advance(ms: number): Promise<void> {
+    this.clock.advance(ms);
+    await this.#tell(() => ({ do: 'advance', ms }));
+  }
+
+  #tell(commandFor: (node: number) => HoldCommand): Promise<[number, NodeHoldStatus][]> {
+    const tell = async ([id, supervisor]: [number, Supervisor]): Promise<
+      [number, NodeHoldStatus]
+    > => [id, await supervisor.hold(commandFor(id))];
+    return Promise.all([...this.#supervisors].map(tell));
+  }
+
+  #break = (reason: RingHoldBreak): void => {
+    if (!this.isHeld) return;
+    void this.end();
+    this.#onBreak(reason);
+  };
+}
