@@ -12,6 +12,8 @@ import { freePort } from './ports.mjs';
 
 const START_MS = 120_000;
 const SCRIPT_MS = 240_000;
+/** The driver makes a double click of two clicks within 500 ms, and the page ignores its second. */
+const BETWEEN_CLICKS_MS = 550;
 /** Leaves room for a page of 1440 by 900 below the browser's toolbar. */
 const WINDOW = { width: 1440, height: 960 };
 /** The virtual display has no GPU, and compositing in software makes each frame 8 times slower. */
@@ -77,12 +79,16 @@ export class WebKit {
     return value;
   }
 
+  #clickedAt = -Infinity;
+
   mouse = {
     /** @type {(x: number, y: number) => Promise<void>} */
-    click: (x, y) => {
+    click: async (x, y) => {
+      await sleep(Math.max(0, this.#clickedAt + BETWEEN_CLICKS_MS - performance.now()));
       const move = { type: 'pointerMove', duration: 0, x: Math.round(x), y: Math.round(y) };
       const actions = [move, { type: 'pointerDown', button: 0 }, { type: 'pointerUp', button: 0 }];
-      return this.send('/actions', { actions: [{ type: 'pointer', id: 'mouse', actions }] });
+      await this.send('/actions', { actions: [{ type: 'pointer', id: 'mouse', actions }] });
+      this.#clickedAt = performance.now();
     },
   };
 
