@@ -167,3 +167,40 @@ test('a program may hand over the same text', async ({ page }) => {
   await face(page, (playground) => playground.load((globalThis as never as { text: string }).text));
   await expect(ring.node('D')).toHaveCount(0);
 });
+
+test('two tabs keep each other’s scenarios, and both texts of one that both edit', async ({
+  page,
+  context,
+}) => {
+  const other = await context.newPage();
+  const titles = () =>
+    page.evaluate(() =>
+      JSON.parse(localStorage.getItem('dynamo-playground.own') ?? '[]')
+        .map(({ title }: { title: string }) => title)
+        .sort(),
+    );
+  const scenario = (title: string) => JSON.stringify({ version: 1, title, until_ms: 1000 });
+  const retitle = async (tab: Page, title: string) => {
+    await editor(tab).press('Control+a');
+    await tab.keyboard.insertText(scenario(title));
+  };
+  for (const tab of [page, other]) await Playground.open(tab);
+  await drop(page, 'a.json', Buffer.from(scenario('First')));
+  await expect.poll(titles).toEqual(['First']);
+  await drop(other, 'b.json', Buffer.from(scenario('Second')));
+  await expect.poll(titles).toEqual(['First', 'Second']);
+
+  await menu(page).click();
+  await page.getByRole('button', { name: 'Second', exact: true }).click();
+  for (const tab of [page, other]) {
+    await expect(menu(tab)).toHaveAccessibleName(/Second/);
+    await write(tab);
+  }
+  await retitle(page, 'Left');
+  await expect.poll(titles).toEqual(['First', 'Left']);
+  await retitle(other, 'Right');
+  await expect(shownText(other, 'your text is now a separate copy')).toBeVisible();
+  await expect.poll(titles).toEqual(['First', 'Left', 'Right']);
+  await other.reload();
+  await expect(editor(other)).toContainText('Right');
+});

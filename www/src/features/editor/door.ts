@@ -85,7 +85,9 @@ export class Door {
   }
 
   /** Plays it, or shows what hinders that. */
-  async open(own: Own): Promise<void> {
+  async open(listed: Own): Promise<void> {
+    // Another tab may have edited it since the menu was drawn.
+    const own = owned().find(({ id }) => id === listed.id) ?? listed;
     const told = await this.#app.session.ask('check', { text: own.text });
     if (this.writing || 'place' in told) {
       keepOwn(own);

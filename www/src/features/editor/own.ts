@@ -19,41 +19,59 @@ const isOwn = (one: unknown): one is Own => {
   return [id, title, text, plays].every((part) => typeof part === 'string');
 };
 
-/** Where the browser keeps nothing they live as long as the page. */
-let own: readonly Own[] | null = null;
+/** The drafts that the browser has not stored. They live as long as the page. */
+let unsaved: readonly Own[] = [];
+let parsed: { text: string | null; all: readonly Own[] } = { text: null, all: [] };
 
-/** The newest first. */
-export function owned(): readonly Own[] {
-  if (own) return own;
+/** Reads the storage each time, because another tab may have changed it. */
+function stored(): readonly Own[] {
   try {
-    const kept: unknown = JSON.parse(localStorage.getItem(PLACE) ?? '[]');
-    own = Array.isArray(kept) ? kept.filter(isOwn) : [];
+    const text = localStorage.getItem(PLACE);
+    if (text !== parsed.text) parsed = { text, all: JSON.parse(text ?? '[]').filter(isOwn) };
+    return parsed.all;
   } catch {
-    own = [];
+    return [];
   }
-  return own;
 }
+
+/** The newest first, and then those that are not stored. */
+export const owned = (): readonly Own[] => [
+  ...stored().filter(({ id }) => !unsaved.some((one) => one.id === id)),
+  ...unsaved,
+];
 
 /** In the place of what it was before. */
 export function keepOwn(one: Own): void {
   const others = owned().filter(({ id }) => id !== one.id);
-  own = [one, ...others].slice(0, OWN_MAX);
+  const all = [one, ...others].slice(0, OWN_MAX);
   let letters = 0;
   // A text that does not fit is left out, and takes no room from older ones.
-  const fitting = own.filter(({ text }) => {
+  const fitting = all.filter(({ text }) => {
     if (letters + text.length > LETTERS_MAX) return false;
     letters += text.length;
     return true;
   });
   try {
     localStorage.setItem(PLACE, JSON.stringify(fitting));
+    unsaved = all.filter((it) => !fitting.includes(it));
   } catch {
-    // As above.
+    unsaved = [one, ...unsaved.filter(({ id }) => id !== one.id)].slice(0, OWN_MAX);
   }
 }
 
+/** Stores a change to `before`, and returns it. It is a new draft if another tab has edited that one. */
+export function reviseOwn(before: Own, change: Partial<Own>): Own {
+  const revised = { ...before, ...change };
+  const { text = before.text } = owned().find(({ id }) => id === before.id) ?? {};
+  if (text !== before.text && text !== revised.text) revised.id = newId();
+  keepOwn(revised);
+  return revised;
+}
+
+const newId = (): string => Math.random().toString(36).slice(2, 10);
+
 export const newOwn = (title: string, text: string): Own => ({
-  id: Math.random().toString(36).slice(2, 10),
+  id: newId(),
   title,
   text,
   plays: '',

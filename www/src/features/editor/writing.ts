@@ -20,7 +20,7 @@ import { sign } from '../../ui/sign';
 import { appendEntry, type Entry } from './append';
 import { help } from './help';
 import { coloured, failures, margin, mistakes, type Shown, shown, tell } from './marks';
-import { keepOwn, markOf, newOwn, type Own, owned } from './own';
+import { markOf, newOwn, type Own, owned, reviseOwn } from './own';
 import { STARTER } from './starter';
 import { laidOut } from './text';
 import styles from './writing.css?inline';
@@ -50,6 +50,8 @@ export class Writing {
   #isOpening = false;
   /** The run before the first change is kept, as any that is left. */
   #hasLeft = false;
+  /** Whether the text became a new draft, because another tab had edited the old one. */
+  #isCopy = false;
   /** Actions on the ring that are added to the text as soon as it is valid. */
   #pending: Entry[] = [];
   /** The run's entries that have been seen, as JSON. */
@@ -146,10 +148,16 @@ export class Writing {
   /** What was typed and not kept yet. */
   #keep = (): void => {
     clearTimeout(this.#timer);
-    if (this.#text === this.#own.text) return;
-    this.#own = { ...this.#own, text: this.#text };
-    keepOwn(this.#own);
+    if (this.#text !== this.#own.text) this.#revise({ text: this.#text });
   };
+
+  #revise(change: Partial<Own>): void {
+    const { id } = this.#own;
+    this.#own = reviseOwn(this.#own, change);
+    if (this.#own.id === id || this.#isStopped) return;
+    this.#app.ui.adjust({ draft: this.#own.id });
+    this.#isCopy = true;
+  }
 
   /** Another run has taken the place of the one that is written here. */
   #opened = (): void => {
@@ -210,8 +218,7 @@ export class Writing {
     const isRunning = plays === markOf(shown);
     // A text that was only looked at is not listed among the user's own.
     if (!isRunning || owned().some(({ id }) => id === this.#own.id)) {
-      this.#own = { ...this.#own, title: title || this.#own.title, plays };
-      keepOwn(this.#own);
+      this.#revise({ title: title || this.#own.title, plays });
     }
     if (isRunning) return;
     const isStarter = !this.#hasLeft && this.#text === STARTER;
@@ -313,6 +320,7 @@ export class Writing {
         >Run again</button>
       <button class="btn" title="Save as a file (Ctrl S)" @click=${this.#save}>Save</button>
       ${this.#warnings.map((text) => html`<p class="warning" role="status"><b>Warning</b> ${text}.</p>`)}
+      ${this.#isCopy ? html`<p class="warning" data-announce>Another tab has changed this scenario, so your text is now a separate copy.</p>` : nothing}
       <p class="tip">${this.#tip()} ${manual ?? nothing}</p></div>`;
   }
 
