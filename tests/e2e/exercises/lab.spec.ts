@@ -127,3 +127,21 @@ test('the menu opens a saved draft, accessibly on a phone @emulated', async ({ p
   await expect(page.getByRole('button', { name: /^Course/ })).toBeFocused();
   expect(page.url()).not.toContain('lab=');
 });
+
+test('the lab follows another tab’s edits, and its clearing of progress', async ({
+  page,
+  context,
+}) => {
+  const other = await context.newPage();
+  for (const tab of [page, other]) await tab.goto('/?lab=cart');
+  await editor(page).press('ControlOrMeta+Home');
+  await page.keyboard.insertText('// first tab\n');
+  await expect(editor(other)).toContainText('// first tab');
+  await editor(other).press('ControlOrMeta+Home');
+  await other.keyboard.insertText('// second tab\n');
+  await expect(editor(page)).toContainText(/second tab.*first tab/);
+  await other.goto('/?practice=progress');
+  await button(other, 'Clear progress…').click();
+  await button(other, 'Clear').click();
+  await expect(editor(page)).not.toContainText('first tab');
+});

@@ -129,6 +129,20 @@ for (const { id } of KINDS) {
   });
 }
 
+test('a kill in Watch it is a detour, so the explanation stays true', async ({ page }) => {
+  const set = { seed: 'watch', count: 1, kinds: ['replicas'] };
+  await animations(page, 'skip');
+  await page.goto(`/?practice=${setName(set)}`);
+  for (const draw of drawsOf(set)) await answerCorrectly(page, makeQuestion(Sim, draw));
+  await button(page, 'Watch it').click();
+  const run = page.locator('.watched');
+  const node = run.getByRole('button', { name: /^Node A,/ });
+  await node.click();
+  await run.getByRole('button', { name: 'Kill A', exact: true }).click();
+  await run.getByRole('button', { name: 'Back to step 1' }).click();
+  await expect(node).toHaveAccessibleName(/^Node A, up/);
+});
+
 test('Watch it draws crossing arrows, a long arrow and close nodes truthfully', async ({
   page,
 }) => {
@@ -255,6 +269,7 @@ test('a progress file is merged, and a damaged one changes nothing', async ({ pa
   await expect(page.getByRole('alert')).toContainText('p.json was not opened: it is damaged');
   expect(await stored()).toBe(before);
   await drop(String(sample));
+  await button(page, 'Merge').click();
   await expect(page.getByText('with 2 new answers').first()).toBeVisible();
   await expect(page.getByRole('row', { name: /^Lessons/ })).toContainText('1 of 16 done');
   await expect(button(page, 'Save the other draft')).toBeVisible();
@@ -267,5 +282,63 @@ test('a progress file is merged, and a damaged one changes nothing', async ({ pa
     ...JSON.parse(String(sample)),
     answers: {},
     lab: 'my draft',
+  });
+});
+
+test.describe('on a shared computer', () => {
+  const sample = file('../../fixtures/released/browser/progress-1.json');
+  const progress = async (page: Page, label = 'Save file') =>
+    JSON.parse(String((await savedBy(page, () => button(page, label).click())).bytes));
+
+  /** Bob answers a lesson's question, and leaves that lesson open behind My progress. */
+  test.beforeEach(async ({ page }) => {
+    await animations(page, 'skip');
+    await page.goto('/?lesson=2&step=2');
+    await page.locator('.choice').first().click();
+    await expect
+      .poll(() => page.evaluate(() => localStorage.getItem('dynamo-playground.answers')))
+      .toContain('2.2');
+    await page.goto('/?practice=progress');
+    await page.getByLabel('Your name').fill('Bob');
+  });
+
+  test('another student’s file changes nothing until she replaces the progress', async ({
+    page,
+  }) => {
+    const open = async () => {
+      const chooser = page.waitForEvent('filechooser');
+      await button(page, 'Open file').click();
+      await (await chooser).setFiles({ name: 'ann.json', mimeType: 'text/plain', buffer: sample });
+      await expect(page.getByRole('group', { name: /“Ann”, but .* “Bob”/ })).toBeFocused();
+    };
+    const bobs = await progress(page);
+    await open();
+    expect(await violations(page)).toEqual([]);
+    await shoot(page, 'whose-progress');
+    await button(page, 'Cancel').click();
+    await open();
+    expect(await progress(page, 'Save a copy first')).toEqual(bobs);
+    await button(page, 'Replace').click();
+    await expect(page.getByLabel('Your name')).toHaveValue('Ann');
+    await page.reload();
+    expect(await progress(page)).toEqual({
+      laterSteps: {},
+      answers: {},
+      ...JSON.parse(String(sample)),
+    });
+  });
+
+  test('clearing leaves the next student no mark and no answered step', async ({ page }) => {
+    await page.setViewportSize(PHONE);
+    await button(page, 'Clear progress…').click();
+    await shoot(page, 'clear-progress');
+    expect(await progress(page, 'Save a copy first')).toMatchObject({ name: 'Bob' });
+    await button(page, 'Clear').click();
+    await expect(page.getByLabel('Your name')).toHaveValue('');
+    const { name, lessons, laterSteps, answers } = await progress(page);
+    expect([name, lessons, laterSteps, answers]).toEqual(['', {}, {}, {}]);
+    await page.goBack();
+    await expect(page.locator('.guide')).toBeVisible();
+    await expect(page.locator('.choice[aria-pressed=true]')).toHaveCount(0);
   });
 });

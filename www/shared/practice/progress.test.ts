@@ -4,7 +4,14 @@ import { expect, test } from 'vitest';
 import { csv } from '../csv.ts';
 import { Sim } from '../lab/test-support.ts';
 import { ClassTable } from './class-table.ts';
-import { type Attempt, checkSize, mergeProgress, readProgress, writeProgress } from './progress.ts';
+import {
+  type Attempt,
+  checkSize,
+  conflictOf,
+  mergeProgress,
+  readProgress,
+  writeProgress,
+} from './progress.ts';
 import { drawsOf, parseSet } from './sets.ts';
 
 /** Format 1, as the page saved it. Never regenerate it. */
@@ -32,6 +39,20 @@ test.each([
   ['oversized', String(SAMPLE).padEnd(4_000_001), 'larger than the 4 MB'],
 ])('a file that is %s is refused with the reason', (_, text, reason) => {
   expect(() => readProgress(Buffer.from(text))).toThrow(reason);
+});
+
+test('a file conflicts with progress under another name, or with another mark', () => {
+  const blank = { name: '', lessons: {}, puzzles: {}, defended: {}, practice: [], lab: null };
+  const earlier = { ...right, correct: false, at: '2020-01-01T00:00:00.000Z' };
+  const withOwn = (own: object) => conflictOf({ ...blank, ...own }, sample);
+  expect([{}, sample, { name: ` ${sample.name.toUpperCase()}` }].map(withOwn)).toEqual([
+    null,
+    null,
+    null,
+  ]);
+  expect([{ name: 'Bob' }, { lab: 'a draft' }].map(withOwn)).toEqual(['names', 'names']);
+  expect(withOwn({ name: sample.name, practice: [earlier] })).toBe('answers');
+  expect(conflictOf({ ...blank, practice: [earlier] }, { ...sample, name: '' })).toBe('answers');
 });
 
 test('merging keeps the best of both sides, and changes nothing the second time', () => {

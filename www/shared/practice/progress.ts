@@ -103,6 +103,25 @@ function mergeTables<T>(own: Record<string, T>, other: Record<string, T>, best: 
   return Object.fromEntries(merged);
 }
 
+const personOf = ({ name }: Progress): string =>
+  name.normalize().trim().replace(/\s+/g, ' ').toLowerCase();
+
+const isBlank = ({ name, lab, ...tables }: Progress): boolean =>
+  !name.trim() && lab === null && Object.values(tables).every((it) => !Object.keys(it).length);
+
+/**
+ * Returns why a merge might mix the work of two people, if it might. A missing name differs from any
+ * other. Answers are compared too, because both names may be missing, or typed by the second person.
+ */
+export function conflictOf(own: Progress, other: Progress): 'names' | 'answers' | null {
+  if (isBlank(own)) return null;
+  if (personOf(own) !== personOf(other)) return 'names';
+  const ownFirst = firstAttempts(own.practice);
+  const differs = ([question, { correct }]: [string, Attempt]) =>
+    ownFirst.get(question)?.correct === !correct;
+  return [...firstAttempts(other.practice)].some(differs) ? 'answers' : null;
+}
+
 /** Keeps the best of both. A name or a draft is taken from `other` only if `own` has none. */
 export function mergeProgress(own: Progress, other: Progress): Progress {
   const attempts = [...other.practice, ...own.practice];

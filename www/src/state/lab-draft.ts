@@ -23,3 +23,12 @@ export function saveDraft(source: string): boolean {
   }
   return unsaved === null;
 }
+
+export function clearDraft(): void {
+  unsaved = null;
+  try {
+    localStorage.removeItem(DRAFT_KEY);
+  } catch {
+    // Then nothing was stored.
+  }
+}

@@ -47,6 +47,8 @@ interface Options {
   isFresh?: boolean;
   /** Changes the stage behind a page, which stays open. */
   keepsPage?: boolean;
+  /** Forgets where lessons and puzzles were left, because another learner takes over. */
+  forgetsCourse?: boolean;
   /** The step, counted from 0, at which a guide opens if it is not resumed. */
   step?: number;
   /** Whether a lesson is shown as a lecture. By default, a lecture continues. */

@@ -78,6 +78,10 @@ class LabPage implements Cover {
     this.#removeStyles = adopt(root, coverStyles + styles + failureStyles);
     const { signal } = this.#listeners;
     window.addEventListener('storage', this.#editedElsewhere, { signal });
+    // A page in the back-forward cache receives no such events.
+    window.addEventListener('pageshow', () => this.#editedElsewhere({ key: DRAFT_KEY }), {
+      signal,
+    });
     // The playground would take a dropped file for a scenario.
     window.addEventListener('drop', this.#dropped, { signal, capture: true });
     if (left?.lab === JSON.stringify(lab)) {
@@ -106,9 +110,10 @@ class LabPage implements Cover {
   };
 
   /** Keeps tabs in step, so that an old tab cannot overwrite newer work. */
-  #editedElsewhere = ({ key }: StorageEvent): void => {
-    const source = key === DRAFT_KEY ? loadDraft() : null;
-    if (source !== null && source !== this.#editor.source) this.#editor.replace(source);
+  #editedElsewhere = ({ key }: Pick<StorageEvent, 'key'>): void => {
+    if (key !== DRAFT_KEY) return;
+    const source = loadDraft() ?? STARTER;
+    if (source !== this.#editor.source) this.#editor.replace(source);
   };
 
   #check = (): void => {

@@ -12,6 +12,8 @@ export interface Context {
   changed(focus?: string): void;
   /** Shows a page or a set, by its name in the address. */
   show(name: string): void;
+  /** Forgets what the previous learner had open or had typed, here and in the course. */
+  forgetLearner(): void;
   /** Shows the run of the current question in place of the page. */
   watch(): void;
 }

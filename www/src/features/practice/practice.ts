@@ -3,6 +3,7 @@
 import { html, type LitElement, nothing, type TemplateResult } from 'lit';
 import { drawNamed, drawsOf, parseSet, type QuestionSet } from '../../../shared/practice/sets.ts';
 import type { App } from '../../state/app';
+import { isInCourse } from '../../state/content/subject';
 import type { PracticePage } from '../../state/place';
 import type { Cover } from '../../state/ui-state';
 import { adopt } from '../../ui/adopt';
@@ -104,6 +105,14 @@ class Practice implements Cover, Context {
     this.changed('.back');
   };
 
+  forgetLearner(): void {
+    const { ui } = this.app;
+    for (const name of ['answer', 'problem', 'question']) storeDraft(name, null);
+    for (const name of this.#pages.keys()) if (name !== this.#name) this.#pages.delete(name);
+    const subject = isInCourse(ui.place.subject) ? ({ kind: 'first-minute' } as const) : undefined;
+    ui.guard(ui.go({ subject, forgetsCourse: true, keepsPage: true }));
+  }
+
   /** Another tab may have answered a question. */
   #stored = (): void => {
     this.#current?.readAnswers();
@@ -152,7 +161,7 @@ class Practice implements Cover, Context {
     const back = html`<button class="btn back" @click=${this.#back}>Back to the question</button>`;
     const close = html`<button class="btn" @click=${this.app.ui.link({})}>Close</button>`;
     const run = html`<dynamo-playground layout="learn" theme=${this.host.dataset.theme ?? 'dark'}
-      .guideExit=${{ label: 'Done', leave: this.#back }} .scenario=${JSON.stringify(watched)}
+      .guideExit=${{ label: 'Done', leave: this.#back }} .scenario=${JSON.stringify({ ...watched, detours: true })}
       ></dynamo-playground>`;
     return html`<div class="cover practice" tabindex="-1"
         @keydown=${this.#keys} @paste=${(event: Event) => event.stopPropagation()}>

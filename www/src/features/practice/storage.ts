@@ -18,7 +18,7 @@ import {
   NAME_KEY,
   SCORES_KEY,
 } from '../../state/content/storage-keys';
-import { loadDraft as loadLabDraft } from '../../state/lab-draft';
+import { clearDraft as clearLabDraft, loadDraft as loadLabDraft } from '../../state/lab-draft';
 import { tabMemory } from '../../state/tab-memory';
 
 /** Holds entries while the page lives, if the browser refuses to. */
@@ -97,6 +97,32 @@ export function loadProgress(): Progress {
     practice: storedAttempts(),
     lab: lab === STARTER ? null : lab,
   };
+}
+
+const PROGRESS_KEYS = [
+  NAME_KEY,
+  LESSONS_KEY,
+  LATER_STEPS_KEY,
+  ANSWERS_KEY,
+  SCORES_KEY,
+  DEFENDED_KEY,
+  ATTEMPTS_KEY,
+];
+
+export function clearProgress(): void {
+  unsaved.clear();
+  clearLabDraft();
+  try {
+    for (const key of PROGRESS_KEYS) localStorage.removeItem(key);
+  } catch {
+    // Then nothing was stored.
+  }
+}
+
+/** Like `storeProgress`, but a lab draft does not stay if `progress` has none. */
+export function replaceProgress(progress: Progress): void {
+  storeProgress(progress);
+  if (progress.lab === null) clearLabDraft();
 }
 
 /** Stores all of it, or throws the reason as a clause and changes nothing. */

@@ -4,7 +4,13 @@
  */
 
 import type { App } from '../../state/app';
-import { isOnSixNodes, isSameSubject, lessonIdOf, type Subject } from '../../state/content/subject';
+import {
+  isInCourse,
+  isOnSixNodes,
+  isSameSubject,
+  lessonIdOf,
+  type Subject,
+} from '../../state/content/subject';
 import { CommandQueue } from '../../state/guide/queue';
 import type { Destination, Page } from '../../state/place';
 import { isSame } from '../../state/same';
@@ -130,6 +136,7 @@ export class Router {
     const isSameStory = isSame(to.story, ui.stories?.bookmark());
     if (to.story !== undefined && !isSameStory) await ui.stories?.leave();
     const { resumed, story: own } = to.subject ? await this.#enterSubject(to, to.subject) : {};
+    if (to.forgetsCourse) this.visits.all = this.visits.all.filter((it) => !isInCourse(it.subject));
     // The user may have pressed Present while the lesson's first step was still opening.
     const isWanted = wasPresented || (!resumed && guide.isPresented);
     const isPresented = to.isPresented ?? (to.run === undefined ? isWanted : guide.isPresented);

@@ -22,6 +22,10 @@ export function lessonIdOf(subject: Subject): string | undefined {
   return subject.kind === 'lesson' ? subject.id : undefined;
 }
 
+/** Whether it counts towards a learner's progress. */
+export const isInCourse = (subject: Subject): boolean =>
+  subject.kind === 'puzzle' || lessonIdOf(subject) !== undefined;
+
 /**
  * Returns the subject of a rerun with another seed or other settings. Free play and the
  * demonstration keep theirs. Any other rerun gets none, and so opens as the user's own scenario.
