@@ -16,6 +16,8 @@ pub mod recovery;
 pub mod repairs;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 pub mod reported_hints;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+pub mod reported_repairs;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 

@@ -8,6 +8,7 @@ use crate::base::time::{Instant, Span};
 const HINT_DELAY: Span = Span::from_ms(1_000);
 
 /// What is known of one replica of a key.
+#[derive(Clone, Copy)]
 pub struct Replica {
     pub is_up: bool,
     /// Whether it stores all the key's writes. Nobody can ask a real node that is down.

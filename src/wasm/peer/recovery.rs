@@ -11,6 +11,7 @@ use crate::base::time::Instant;
 use crate::incidents::hints::HintChanges;
 use crate::incidents::recovery::{Findings, Observation, RecoveryMeter, Work};
 use crate::incidents::reported_hints::{HolderReport, ReportedHints};
+use crate::incidents::reported_repairs::ReportedRepairs;
 use crate::wasm::{said, to_js};
 
 /// The most incarnations whose counters are remembered.
@@ -23,6 +24,7 @@ pub struct LiveRecovery {
     /// Oldest first. A node that has missed a check keeps its entry, so nothing counts twice.
     counters: Vec<NodeRepairs>,
     hints: ReportedHints,
+    repairs: ReportedRepairs,
     ignored: Vec<Key>,
 }
 
@@ -72,13 +74,16 @@ impl LiveRecovery {
     }
 
     /// Takes in a check that began after the ring's latest change. Returns each node's work.
+    /// `suspicions` has the id of each node with that of each member that it reports to suspect.
     #[wasm_bindgen(js_name = onCheck, unchecked_return_type = "NodeWork[]")]
     pub fn on_check(
         &mut self,
         ms: f64,
         #[wasm_bindgen(unchecked_param_type = "RingHealth")] health: JsValue,
         check: &HealthCheck,
+        #[wasm_bindgen(unchecked_param_type = "[number, number][]")] suspicions: JsValue,
     ) -> Result<JsValue, JsError> {
+        let suspicions: Vec<(u32, u32)> = from_value(suspicions).map_err(said)?;
         let health: RingHealth = from_value(health).map_err(said)?;
         // Any hint on a healthy ring stands for a write that is newer than the check.
         let is_settled = health.status == HealthStatus::Healthy && check.0.picture().has_handoff;
@@ -107,7 +112,7 @@ impl LiveRecovery {
         }
         let transferred = nodes.iter().map(|it| u64::from(it.transferred)).sum();
         let work = Work { hints, transferred, ..Work::default() };
-        let mut findings = check.0.recovery_findings();
+        let mut findings = check.0.recovery_findings(&mut self.repairs, &suspicions);
         if let Some(findings) = &mut findings {
             findings.needs.retain(|(key, _)| !self.ignored.contains(key));
         }

@@ -90,7 +90,9 @@ function happened(account: Account, causes: readonly RunAction[]): Step {
       ? `${seconds(account.now - from_ms)} ago`
       : `for ${seconds(to_ms - from_ms)}`;
   // A lost disk, a join and a removal have no duration.
-  const hasTime = to_ms > account.now || causes.every((it) => it.fault && it.kind !== 'erase');
+  const hasDuration = causes.every((it) => it.fault && it.kind !== 'erase');
+  // A real node can restart before the page has missed it.
+  const hasTime = to_ms > account.now || (hasDuration && !(account.live && to_ms === from_ms));
   return {
     title: `${named.join('. ')}${more}`,
     details: hasTime && areTogether(causes) ? [time] : [],
@@ -296,6 +298,19 @@ function phaseOf(
   return status === 'healthy' ? 'over' : 'recovery';
 }
 
+/**
+ * A real node that falls silent begins an incident only once another node suspects it. Until then,
+ * this step replaces those of the previous incident.
+ */
+function silenceSteps(situation: Situation): Step[] | undefined {
+  const { incident, live, report } = situation;
+  const { silent = [] } = live ?? {};
+  const isOpen = report.recovery?.ended_ms === null && !report.recovery.is_passing;
+  if (silent.length === 0 || !incident || isOpen) return undefined;
+  const title = zoneClause(situation, silent, 'does not respond', 'do not respond');
+  return [{ title, details: [], state: 'current' }];
+}
+
 function stepsOf(present: Situation, news: News | null): Step[] {
   const { incident, report } = present;
   const recovery =
@@ -320,7 +335,7 @@ function stepsOf(present: Situation, news: News | null): Step[] {
 
 /** Returns no steps before the first incident. A passing recovery leaves them as they were. */
 export function incidentSteps(present: Situation, news: News | null): Step[] {
-  const steps = stepsOf(present, news);
+  const steps = silenceSteps(present) ?? stepsOf(present, news);
   const current = steps.findLastIndex(({ state }) => state === 'current');
   return steps.map((step, i) =>
     step.state === 'current' && i < current ? { ...step, state: 'ongoing' } : step,

@@ -98,10 +98,14 @@ export class ObservedActions {
   /** The page cannot know why a node does not respond, so that counts as a pause, and not as a kill. */
   #onState(member: Member, isUnresponsive: boolean, now: number): void {
     const { name, state } = member;
-    const crash = this.#crashOf(name);
     const { incarnation } = member.observed?.report ?? {};
     const hasRestarted = incarnation !== (this.#incarnations.get(name) ?? incarnation);
     if (state === 'up') this.#incarnations.set(name, incarnation);
+    // Other hosts restart routinely: a Durable Object after its sleep, and a worker with its tab.
+    const isProcess = member.observed?.report?.runtime === 'process';
+    if (state === 'up' && hasRestarted && isProcess && !this.#crashOf(name))
+      this.#begin('pause', [[name]], `${name} does not respond`, now);
+    const crash = this.#crashOf(name);
     if (state === 'up' && crash) {
       crash.to_ms = now;
       this.#add(crash.kind === 'pause' && !hasRestarted ? 'resume' : 'restart', [name], now);

@@ -109,7 +109,12 @@ export class LiveHealth {
       holder: index(it.holder),
       target: index(it.target),
     }));
-    const suspicions = picture.suspicions.map((it) => ({
+    // A probe also lists the members that a restarted node has yet to hear from.
+    const reported = new Set(this.#reportedSuspicions().map(String));
+    const confirmed = picture.suspicions.filter(({ node, whom }) =>
+      reported.has(`${node},${whom}`),
+    );
+    const suspicions = confirmed.map((it) => ({
       ...it,
       node: index(it.node),
       whom: index(it.whom),
@@ -170,6 +175,13 @@ export class LiveHealth {
     };
   }
 
+  /** Returns the id of each member with that of each node that it suspects. */
+  #reportedSuspicions(): [number, number][] {
+    return this.#members.flatMap(({ id, observed }) =>
+      (observed?.report?.node?.suspects ?? []).map((whom): [number, number] => [id, whom]),
+    );
+  }
+
   /** Returns a visitor's keys among a shop's carts. */
   #uncounted(): KeyMark[] {
     const isOwn = this.#ownKeyTest();
@@ -200,7 +212,7 @@ export class LiveHealth {
     if (down.length > 0 || is_partitioned) status = 'degraded';
     const isUp = (node: number) => members.some(({ id, state }) => id === node && state === 'up');
     const wary = members.filter(({ observed }) => observed?.report?.node?.suspects.some(isUp));
-    const suspicious = isCurrent ? result.outstanding.suspicious : wary.length;
+    const suspicious = Math.min(isCurrent ? result.outstanding.suspicious : Infinity, wary.length);
     const outstanding = { ...result.outstanding, down, is_partitioned, suspicious };
     const { keys } = result;
     const hints = this.#meter.hints().reduce((sum, { count }) => sum + count, 0);
@@ -256,7 +268,8 @@ export class LiveHealth {
       this.#last = { result, picture, startedAt };
       this.#meter.ignore(this.#uncounted().map(({ key }) => key));
       const health = startedAt >= this.#actions.changedAt && this.#health();
-      const work = health && this.#meter.onCheck(performance.now(), health, check);
+      const work =
+        health && this.#meter.onCheck(performance.now(), health, check, this.#reportedSuspicions());
       const situation = work && listsKeys() && this.situation();
       if (work && situation) this.recording.onCheck(situation, this.#members, work);
     } finally {
