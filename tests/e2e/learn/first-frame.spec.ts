@@ -1,7 +1,7 @@
 /** The first screen is drawn from the build's data while the engine is still downloading. */
 
 import { expect, type Page, test } from '@playwright/test';
-import { face, Playground, preferExplore } from '../support/page';
+import { face, Playground, preferExplore, showView } from '../support/page';
 
 /** Opens the page without its engine, and returns the function that lets the engine load. */
 async function openWithoutEngine(page: Page, address = '/'): Promise<() => void> {
@@ -49,21 +49,43 @@ test('a lesson that is chosen early opens in place of the first minute', async (
   await expect(page).toHaveURL('/?lesson=1');
 });
 
-test('Explore says that it is loading, and describes no other run meanwhile', async ({ page }) => {
+test('Explore says that it is loading, and shows no other layout meanwhile', async ({ page }) => {
   const release = await openWithoutEngine(page, '/?explore');
-  for (const [width, part] of [
-    [1400, 'aside.guide'],
-    [900, 'aside.strip'],
-    [390, '[role=tablist]'],
-  ] as const) {
+  for (const width of [1400, 900, 390]) {
     await page.setViewportSize({ width, height: 720 });
-    await expect(page.locator(part).first()).toBeVisible();
     await expect(page.getByText('Loading…')).toBeInViewport();
     await expect(page.locator('.app')).not.toContainText(/six (places|nodes)/);
+    await expect(page.locator('.app')).toContainClass('shop');
+    await expect(page.locator('.app > :not(header) button')).toHaveCount(0);
   }
   release();
   await expect(page.getByTestId('sentence')).toContainText('Each dot is a cart');
   await expect(page.getByText('Loading…')).toBeHidden();
+});
+
+test('Share and the settings wait for the engine', async ({ page }) => {
+  const ring = new Playground(page);
+  let release = await openWithoutEngine(page, '/?lesson=2&step=2');
+  await ring.button('Share').click();
+  await expect(page.getByRole('dialog')).toContainText('Loading…');
+  release();
+  await expect(page.getByRole('textbox', { name: /^link/ })).toHaveValue(/\?lesson=2&step=2$/);
+  release = await openWithoutEngine(page, '/?explore');
+  await page.getByTitle('Ring settings').click();
+  await expect(page.getByRole('dialog')).toContainText('Loading…');
+  release();
+  await expect(page.getByRole('dialog').getByLabel('nodes', { exact: true })).toHaveValue('12');
+});
+
+test('a view that is chosen early waits for the engine', async ({ page }) => {
+  const errors: Error[] = [];
+  page.on('pageerror', (error) => errors.push(error));
+  const release = await openWithoutEngine(page, '/?explore');
+  await showView(page, 'Compare');
+  await expect(page.getByText('Downloading the simulator…')).toBeVisible();
+  release();
+  await expect(page.getByRole('region', { name: 'Compare' })).toBeVisible({ timeout: 60_000 });
+  expect(errors).toEqual([]);
 });
 
 /** Lets the engine open the first run, and holds back all calls from its first snapshot on. */

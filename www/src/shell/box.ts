@@ -71,6 +71,8 @@ export class ViewBox {
     const own = isLearn(this.#app) && VIEWS.find((one) => one.opensFor?.(run.source));
     if (own && !isNavigating && ui.view !== own.id) ui.showView(own.id);
     const row = this.#chosen();
+    // Only the ring can do without a run, so any other view waits for the engine.
+    if (!run.kept && row !== VIEWS[0]) return;
     if (row !== this.#row) void this.#open(row);
     else this.#view?.rendered?.();
   }

@@ -33,6 +33,12 @@ import { Pages } from './pages';
 import { Panels } from './panels';
 import { PanicPanel } from './panic';
 
+/** Waits for the engine. Rejects if the page could not open any run. */
+async function firstRun({ run, session }: App): Promise<void> {
+  await session.settled();
+  if (!run.kept) throw new Error('No run is open.');
+}
+
 export class Parts {
   readonly app: App & WithSpeaker;
   readonly views: ViewBox;
@@ -99,6 +105,7 @@ export class Parts {
         const [{ SettingsForm }, { compareWith }] = await Promise.all([
           import('../features/settings/settings-form'),
           import('../features/compare/against'),
+          firstRun(app),
         ]);
         return new SettingsForm(app, changed, close, (now, other) => compareWith(app, now, other));
       },
@@ -108,7 +115,10 @@ export class Parts {
       what: 'The Share panel',
       look: 'sharepanel',
       load: async (close) => {
-        const { ShareForm } = await import('../features/share/share-form');
+        const [{ ShareForm }] = await Promise.all([
+          import('../features/share/share-form'),
+          firstRun(app),
+        ]);
         return new ShareForm(app, host.renderRoot, changed, close);
       },
     });

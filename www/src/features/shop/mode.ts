@@ -12,6 +12,8 @@ import { shopScreen } from './screen';
 
 type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'guide'>;
 
+const MAY_BE_SHOP = ['shop', 'demonstration', 'scenario', 'own'];
+
 export class ShopMode implements Mode {
   readonly isNarrated = true;
   readonly firstTab = 'shoppers';
@@ -36,10 +38,17 @@ export class ShopMode implements Mode {
   }
 
   get isActive(): boolean {
-    return isShop(this.app.run) && !this.app.guide.isLesson;
+    const { run, ui, guide } = this.app;
+    // Until the engine has opened a run, only the place says whether it may be a shop.
+    const isExpected = !ui.room?.title && MAY_BE_SHOP.includes(ui.place.subject.kind);
+    return (run.kept ? isShop(run) : isExpected) && !guide.isLesson;
   }
 
   screen(widgets: Widgets): Screen {
+    if (!this.app.run.snap) {
+      const header = () => widgets.header({ offersLearn: false });
+      return { look: 'shop', header, caption: widgets.sentence };
+    }
     const { isPhone, width, room, selection, why, view } = this.app.ui;
     const surroundings = {
       ...{ isPhone, width },
