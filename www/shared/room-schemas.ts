@@ -67,6 +67,7 @@ const SLIDE = fields({
   selection: fields({ tab: TAB, node: INDEX, key: STRING, op: STRING }),
   figure: STRING.optional(),
   unshared: STRING.optional(),
+  isWhatIf: FLAG.optional(),
   playback: STRING.optional(),
   step: STEP.optional(),
   story: fields({ text: STRING, spotlight: SPOTLIGHT }).optional(),

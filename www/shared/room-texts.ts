@@ -33,6 +33,8 @@ export interface Slide {
   figure?: string;
   /** Names what is on the presenter screen, if participants cannot show it. */
   unshared?: string;
+  /** Set while the presenter shows a what-if, which is not the run that a vote is about. */
+  isWhatIf?: boolean;
   /** Says that a recovery is slowed or replayed. */
   playback?: string;
   step?: {

@@ -55,7 +55,7 @@ async function agree(pages: Page[]): Promise<void> {
 
 const phones = { tag: '@emulated' };
 test(
-  'a phone follows the presenter’s detour, and its vote stays open',
+  'a phone follows the presenter’s detour without its ballot, and keeps its vote',
   phones,
   async ({ page, browser }) => {
     const phone = await openPhone(browser, await openWall(page));
@@ -68,6 +68,9 @@ test(
     await new Playground(page).act('B', 'Kill B');
     await expect(shownText(phone, /What if B is down\?/)).toBeVisible(soon);
     await expect(shownText(phone, /Ann’s write succeeded without B and C/)).toBeVisible(soon);
+    await expect(answers).toBeHidden();
+    await expect(shownText(phone, /Your choice is kept/)).toBeVisible();
+    await phone.keyboard.press('1');
     await agree([page, phone]);
 
     await page.keyboard.press('PageDown');

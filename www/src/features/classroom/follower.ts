@@ -100,6 +100,11 @@ export class Follower {
     return this.#slide?.step?.question;
   }
 
+  /** Whether the presenter screen shows a what-if. */
+  get isInWhatIf(): boolean {
+    return this.#slide?.isWhatIf === true;
+  }
+
   /** Whether the presenter has left the step or the figure that is on this device. */
   get isBehind(): boolean {
     const [own, latest] = [this.slide, this.#slide];

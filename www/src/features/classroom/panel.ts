@@ -133,7 +133,8 @@ class ParticipantPanel implements Classroom {
 
   shortcut({ key, typing }: KeyPress): (() => void) | null {
     const most = this.#voter.vote?.ask.choices.length ?? -1;
-    if (typing || !this.#isVoteOpen || !/^\d$/.test(key) || Number(key) > most) return null;
+    if (typing || !this.#isVoteOpen || this.#follower.isInWhatIf) return null;
+    if (!/^\d$/.test(key) || Number(key) > most) return null;
     return () => this.#choose(Number(key));
   }
 
@@ -220,6 +221,11 @@ class ParticipantPanel implements Classroom {
           : 'Your change came too late, so your earlier vote counts.';
       return html`<div data-announce>${isLate && late ? html`<p class="trouble">${late}</p>` : nothing}
         ${result ? verdict(ask.question, result) : closed}</div>`;
+    }
+    // The picture of a what-if can make a wrong choice look right.
+    if (this.#follower.isInWhatIf) {
+      return html`<p data-announce>The vote continues after this what-if.
+        ${chosen === null ? '' : 'Your choice is kept.'}</p>`;
     }
     const row = (text: string, choice: number) => html`<li><button
         class="choice ${chosen === choice ? 'bet' : ''}"

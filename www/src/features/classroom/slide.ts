@@ -41,6 +41,7 @@ export function slideOf(app: Deps): Slide {
     step: stepOf(app) ?? app.ui.room?.ownStep,
     story: unshared ? undefined : storyOf(app),
     playback: app.ui.recovery?.showing?.note,
+    isWhatIf: app.guide.detour !== null || app.run.isFork || undefined,
   };
   return JSON.stringify(slide).length > SLIDE_CHARS_MAX ? TOO_LARGE : slide;
 }
