@@ -31,6 +31,8 @@ function placementOffer(app: App): Offer | undefined {
 
 export function simulatedRing(app: App, otherShop?: () => unknown): ShopRing {
   const { run, ui, session, actions, playback } = app;
+  const keyForm = new KeyForm(simulatedKeyRing(app));
+  ui.keySide = () => (keyForm.isOpen ? keyForm.client.side : undefined);
   const openTable = async () => {
     if (app.excursions.present) await app.excursions.end();
     compareDesigns(ui);
@@ -55,7 +57,7 @@ export function simulatedRing(app: App, otherShop?: () => unknown): ShopRing {
     },
     startOver: () =>
       ui.guard(run.subject.kind === 'demonstration' ? ui.go(toDemonstration()) : openShop(app)),
-    keyForm: new KeyForm(simulatedKeyRing(app)),
+    keyForm,
     can: {
       otherShop,
       setTraffic: true,

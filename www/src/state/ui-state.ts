@@ -118,6 +118,8 @@ export class UiState extends Emitter<UiEvent> {
   asked: Record<string, unknown> = {};
   /** The current view's engine queries, sent with every snapshot request. */
   questions: () => Record<string, Question> = () => ({});
+  /** The nodes on the side of a partition through which the open key form sends its requests. */
+  keySide: () => readonly string[] | undefined = () => undefined;
   figure: OpenFigure | null = null;
   /** Set if the element is a figure of the article, and shows nothing else. */
   excerpt: Excerpt | null = null;

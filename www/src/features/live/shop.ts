@@ -61,6 +61,7 @@ export class LiveShop implements ShopRing {
   ) {
     this.#powerCuts = new PowerCuts(ring, commands, desktop);
     this.keyForm = new KeyForm(liveKeyRing(ring, commands));
+    ring.ui.keySide = () => (this.keyForm.isOpen ? this.keyForm.client.side : undefined);
     const hosts = {
       cards: () => cardsOf(ring, this.situation()?.zones ?? [], this.#powerCuts),
       activity: () => activity(ring, commands),

@@ -11,7 +11,7 @@ import { SMALL_RING, tintOf } from '../tint';
 import { drawClientEdge, drawCount, drawEdge, drawQuorum, edgeCurve, onRingOf } from './activity';
 import { clientSpots, isCutOff, seated, sideSpots, withNode, zoneSpots } from './clients';
 import { type Focus, focusOf, quorumOf } from './focus';
-import { type Geometry, hasWords, nodeAt, ORIGIN, split } from './geometry';
+import { type Geometry, hasWords, isShown, nodeAt, ORIGIN, split } from './geometry';
 import { drawExchanges, drawNews } from './gossip';
 import { keyAt } from './key';
 import { drawLabel, type Label, type Style, type Typeset, typeset } from './label';
@@ -123,6 +123,7 @@ function activity(app: Deps, g: Geometry, { op, news, handoff }: Focus, size: nu
   const isGossipOnly = g.plain && !g.isSmall && !run.snap?.key && !run.snap?.live;
   if (isGossipOnly && !op?.coordinator) return drawExchanges(g, run.marks, run.frame.now);
   if (!op?.coordinator) return isLesson ? agreement(run, size) : nothing;
+  if (!isShown(g, run.nodeIndex(op.coordinator))) return nothing;
   // A single replica is no quorum.
   const quorum = run.snap?.ring.n === 1 ? nothing : drawQuorum(quorumOf(run, op), size);
   return svg`${requestEdges(run, g, op)}${onRingOf(g, run.nodeIndex(op.coordinator), quorum)}`;
@@ -221,7 +222,7 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
 
   const { ops = [], live } = run.snap ?? {};
   const clients = clientLabels(
-    ops.filter((op) => op.key === view?.key),
+    ops.filter((op) => op.key === view?.key && isShown(g, run.nodeIndex(op.via ?? ''))),
     live !== undefined,
     view ? lostWrite(run, view) : undefined,
   );
@@ -264,9 +265,10 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
     hasPlaces,
     isNamed: live ? isShop(run) : g.nodes > 8,
   };
-  const carded = view
+  const cards = view
     ? replicaLabels(run, view, { ...detail, asked: app.ui?.spotlight?.asked })
     : loadLabels(run, focus.transfers?.before);
+  const carded = cards.filter(({ node }) => isShown(g, node));
   const words = carded.flatMap(({ lines }) =>
     lines.flatMap(({ text }) => text.match(/[a-z]{2,}/g) ?? []),
   );

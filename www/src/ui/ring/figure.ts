@@ -28,6 +28,7 @@ import {
   cardHeadroom,
   type Geometry,
   hitRadius,
+  isShown,
   measure,
   nearestNode,
   ontoCircle,
@@ -222,10 +223,10 @@ export class RingFigure {
 
   // ── drawing ─────────────────────────────────────────────────────────────────────────────────
 
-  /** On a phone, a story's cards need the room. */
+  /** On a phone, a story's cards need the room, and so does the key form during a partition. */
   get #hasKey(): boolean {
-    const { isPhone, spotlight } = this.#app.ui;
-    return this.isOverview && !(isPhone && spotlight);
+    const { isPhone, spotlight, keySide } = this.#app.ui;
+    return this.isOverview && !(isPhone && (spotlight || keySide()));
   }
 
   protected get viewClass(): string {
@@ -322,6 +323,7 @@ export class RingFigure {
     this.taken = taken;
     this.#centre = isOverview ? null : centreBox(this.#app, g, view);
     const keys = this.#keyNames();
+    const nodes = [...ring.nodes.keys()].filter((node) => isShown(g, node));
     const focus = { walk: view?.walk ?? NO_WALK, node: view ? -1 : focusNode, planned: ui.planned };
     const above = () => [
       this.#layer?.spotlight(g),
@@ -342,7 +344,7 @@ export class RingFigure {
       ${onEachRing(g, (one) => drawCuts(one, ring.clogs ?? [], 'clog'))}
       ${snap.health && this.hasMarks && !g.split && !(ui.spotlight && view) ? this.marks.draw(g, snap.health, isOverview && view !== null) : nothing}
       ${view && !g.onCircle && !(snap.live && isOverview) ? onEachRing(g, (one) => drawWalk(one, view, ring.n)) : nothing}
-      ${ring.nodes.map((_, i) => this.#drawNode(g, i, hit))}
+      ${nodes.map((node, i) => this.#drawNode(g, node, hit, this.tabStop === i))}
       ${drawNumbers(g, numbers)}
       ${this.#beliefs(g, beliefs, holdersOutside(g, stacks))}
       ${drawStacks(g, stacks, taken)}
@@ -354,10 +356,10 @@ export class RingFigure {
           angle: this.#app.run.spots.get(key)?.angle ?? 0,
           hit: reach(g, this.coarse.matches),
           selected: key === selection.key,
-          stop: this.tabStop === ring.nodes.length + i,
+          stop: this.tabStop === nodes.length + i,
         }),
       )}
-      ${this.extras(g, ring.nodes.length + keys.length)}
+      ${this.extras(g, nodes.length + keys.length)}
     </svg>`;
   }
 
@@ -372,16 +374,16 @@ export class RingFigure {
   }
 
   /** Anew when anything of it has changed: of a thousand that is few. */
-  #drawNode(g: Geometry, index: number, hit: number) {
+  #drawNode(g: Geometry, index: number, hit: number, stop: boolean) {
     const { frame, snap } = this.#app.run;
-    const node = this.#node(index, hit);
+    const node = this.#node(index, hit, stop);
     const draw = g.dots ? drawDot : drawNode;
     const drawn = () => draw(g, { ...node, label: nodeLabel(this.#app, index) });
     const place = snap?.live?.places[index];
     return guard([g, place, ...Object.values(node), ...frame.nodeData(index)], drawn);
   }
 
-  #node(index: number, hit: number): Omit<NodeDrawing, 'label'> {
+  #node(index: number, hit: number, stop: boolean): Omit<NodeDrawing, 'label'> {
     const { snap, frame } = this.#app.run;
     const { selection, picked, spotlight } = this.#app.ui;
     const view = this.keyView;
@@ -396,7 +398,7 @@ export class RingFigure {
       isBystander: spotlight?.cast?.includes(index) === false,
       busy: busyPercent(this.#app.run, index),
       selected: picked?.has(index) ?? (selection.node === index && selection.tab === 'node'),
-      stop: this.tabStop === index,
+      stop,
       place: step?.place ?? 0,
       stand: (step?.place ?? 0) > (snap?.ring.n ?? 0),
     };

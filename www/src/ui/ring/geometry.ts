@@ -53,6 +53,8 @@ export interface Geometry {
 export interface Split {
   /** The nodes that stand on each ring. */
   sides: readonly (readonly number[])[];
+  /** If there is room for only one ring, the nodes of the side that is not shown. */
+  unshown?: readonly number[];
   centres: readonly Point[];
   /** One of the rings, around the origin. */
   ring: Geometry;
@@ -234,6 +236,9 @@ export const shifted = (p: Point, by: Point): Point => ({ x: p.x + by.x, y: p.y 
 /** Returns the centre of the ring on which a node stands. */
 export const centreOf = ({ split }: Geometry, node: number): Point =>
   split?.centres[Number(split.sides[1]?.includes(node))] ?? ORIGIN;
+
+export const isShown = ({ split }: Geometry, node: number): boolean =>
+  !split?.unshown?.includes(node);
 
 /** Of two rings, it returns the node's place on that of `seenFrom`. */
 export function nodeAt(g: Geometry, index: number, seenFrom = index): Point {

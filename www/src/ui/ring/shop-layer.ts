@@ -10,7 +10,7 @@ import { markKey } from '../mark-key';
 import { onEachRing } from './activity';
 import { drawDotLabels } from './dot-labels';
 import { FollowedRequest } from './followed-request';
-import { clockwise, type Geometry, nodeAt, pt, type Split, shifted } from './geometry';
+import { clockwise, type Geometry, isShown, nodeAt, pt, type Split, shifted } from './geometry';
 import { keyAt } from './key';
 import { MovingMessages } from './moving-messages';
 import { drawOverview, drawSpotlight } from './overview';
@@ -19,7 +19,7 @@ import { drawRanges, Flights } from './recovery';
 import type { Scene } from './scene';
 import { drawShopCuts, withIsolated } from './shop-cuts';
 import { type ShopPicture, shopPicture, type Viewing } from './shop-picture';
-import { type SideLayout, shrunk, sideLayout, TITLE_PX } from './side-layout';
+import { oneSideLayout, type SideLayout, shrunk, sideLayout, TITLE_PX } from './side-layout';
 import { type OpenCount, sidePanels } from './side-panels';
 import {
   drawSplit,
@@ -70,8 +70,18 @@ export class ShopLayer {
       isCompared && !isAlone ? both && withRemoved(both, ring.cuts, clockwise(g)) : parted?.sides;
     this.#layout = parted && sideLayout(g, hasCards);
     if (!parted || !this.#layout) return isAlone ? withIsolated(g, lone) : g;
+    const only = this.#formsSide(parted.sides);
+    if (only) this.#layout = oneSideLayout(g);
     const { radius, ringCentres: centres, isStacked } = this.#layout;
-    return splitGeometry(g, shrunk(g, radius), { ...parted, centres, isStacked });
+    return splitGeometry(g, shrunk(g, radius), { ...parted, ...only, centres, isStacked });
+  }
+
+  /** Above the key form, a phone has room only for the side that the form uses. */
+  #formsSide(both: Split['sides']): Pick<Split, 'sides' | 'unshown'> | undefined {
+    const { run, ui } = this.app;
+    const [name] = (ui.isPhone && !ui.spotlight && ui.keySide()) || [];
+    const side = name && both.find((nodes) => nodes.includes(run.nodeIndex(name)));
+    return side ? { sides: [side], unshown: both.find((nodes) => nodes !== side) } : undefined;
   }
 
   /** Call it before each rendering. */
@@ -154,7 +164,7 @@ export class ShopLayer {
   obstacles(g: Geometry, view: KeyView | null): Box[] {
     if (!g.split || !this.#layout || !view) return [];
     const { width, height, centres, isStacked } = this.#layout;
-    const { sides } = g.split;
+    const { sides, unshown } = g.split;
     const wall = isStacked ? { width, height: 4 } : { width: 12, height };
     const titles = centres.map(({ x, y }) =>
       isStacked
@@ -164,19 +174,21 @@ export class ShopLayer {
           )
         : boxAround({ x, y: -height / 2 }, { width: width * 0.6, height: 1.5 * TITLE_PX }),
     );
-    const places = sides.flatMap((nodes, side) =>
+    const places = (unshown ? [unshown] : sides).flatMap((nodes, side) =>
       nodes.map((node) => nodeAt(g, node, sides[1 - side]?.[0])),
     );
     const marks = [...places, this.#secondKeyAt(g, view) ?? []].flat();
     const size = { width: g.disc, height: g.disc };
-    return [boxAround({ x: 0, y: 0 }, wall), ...titles, ...marks.map((at) => boxAround(at, size))];
+    const walls = unshown ? [] : [boxAround({ x: 0, y: 0 }, wall)];
+    return [...walls, ...titles, ...marks.map((at) => boxAround(at, size))];
   }
 
   /** Returns the sides' counts and the key, which are text around the drawing. */
   captions(g: Geometry, hasKey: boolean, open?: OpenCount): unknown {
     const [layout, { sides, key } = {}] = [this.#layout, this.#picture];
     const isApart = g.split?.apart === 1 && this.app.run.snap?.ring.cuts.length;
-    return html`${layout && sides && isApart ? sidePanels(layout, sides, open) : nothing}
+    const shown = sides?.filter(({ nodes }) => nodes.some((node) => isShown(g, node)));
+    return html`${layout && shown && isApart ? sidePanels(layout, shown, open) : nothing}
       ${key && hasKey ? markKey(key) : nothing}`;
   }
 

@@ -1,6 +1,6 @@
 /** Arranges the shop's two rings, with room for each side's title and counts. */
 
-import type { Geometry, Point } from './geometry';
+import { type Geometry, ORIGIN, type Point } from './geometry';
 import { type Halves, halvesOf } from './two-rings';
 
 export interface SideLayout extends Halves {
@@ -37,6 +37,13 @@ export function sideLayout(g: Geometry, hasCards: boolean): SideLayout {
   if (isRoomy) return { ...halves, counts: 'inside', radius: roomy, ringCentres: centres };
   const ringCentres = centres.map(({ x, y }) => ({ x: x - width * 0.23, y }));
   return { ...halves, counts: 'beside', radius: tight, ringCentres };
+}
+
+/** Gives the whole stage to the ring of one side, with room for cards to its left and right. */
+export function oneSideLayout({ width, height }: Geometry): SideLayout {
+  const radius = Math.max(20, Math.min(height / 2 - MARGIN_PX, width / 2 - CARD_PX));
+  const centres = [ORIGIN];
+  return { width, height, isStacked: true, centres, counts: 'none', radius, ringCentres: centres };
 }
 
 /** Returns the same ring within a radius. Its nodes keep their angles, and shrink as little as they can. */

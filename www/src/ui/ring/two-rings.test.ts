@@ -34,7 +34,7 @@ function arranged(
           true,
         )
       : banded;
-  const layer = new ShopLayer({ run: { snap: { ring: { cuts } }, nodeName: String } });
+  const layer = new ShopLayer({ run: { snap: { ring: { cuts } }, nodeName: String }, ui: {} });
   return layer.arrange(whole, hasCards, isCompared);
 }
 
@@ -140,7 +140,7 @@ test('another run does not begin with the two rings of the last', () => {
   vi.stubGlobal('matchMedia', () => ({ matches: true }));
   vi.stubGlobal('requestAnimationFrame', () => {});
   const run = { nodeName: String };
-  const [layer, whole] = [new ShopLayer({ run }), arranged([])];
+  const [layer, whole] = [new ShopLayer({ run, ui: {} }), arranged([])];
   const apart = (epoch, cuts) => {
     Object.assign(run, { epoch }, cuts && { snap: { ring: { cuts } } });
     return layer.arrange(whole, false, false).split?.apart;

@@ -61,13 +61,13 @@ const LENGTHS = ['s', 'k', 'out', 'band', 'badge', 'orbit', 'disc', 'rowApart'] 
 export function splitGeometry(
   whole: Geometry,
   part: Geometry,
-  { sides, apart, centres, isStacked }: Omit<Split, 'ring'>,
+  { apart, centres, ...split }: Omit<Split, 'ring'>,
 ): Geometry {
   const eased = apart * apart * (3 - 2 * apart);
   const ring = { ...whole, dots: part.dots };
   for (const length of LENGTHS) ring[length] += (part[length] - whole[length]) * eased;
   const moved = centres.map(({ x, y }) => ({ x: x * eased, y: y * eased }));
-  return { ...ring, split: { sides, apart, centres: moved, isStacked, ring } };
+  return { ...ring, split: { ...split, apart, centres: moved, ring } };
 }
 
 export const isMotionWanted = (): boolean =>
@@ -130,15 +130,14 @@ function drawAbsent(g: Geometry, node: number, name: string): SVGTemplateResult 
 /** Draws the wall and, on each ring, the places of the named nodes that are on the other side. */
 export function drawSplit(g: Geometry, nameOf: (node: number) => string): unknown {
   if (!g.split) return nothing;
-  const { sides, apart, isStacked } = g.split;
+  const { sides, unshown, apart, isStacked } = g.split;
   const half = (isStacked ? g.width : g.height) / 2 - 10;
   const absent = onEachRing(g, (ring, isHere) =>
-    sides
-      .flat()
-      .map((node) =>
-        isHere(node) || !nameOf(node) ? nothing : drawAbsent(ring, node, nameOf(node)),
-      ),
+    (unshown ?? sides.flat()).map((node) =>
+      isHere(node) || !nameOf(node) ? nothing : drawAbsent(ring, node, nameOf(node)),
+    ),
   );
+  const wall = svg`<path class="cutl dividing" d=${isStacked ? `M${-half} 0H${half}` : `M0 ${-half}V${half}`} />`;
   return svg`<g class="other-side" aria-hidden="true" opacity=${apart ** 2}
-    ><path class="cutl dividing" d=${isStacked ? `M${-half} 0H${half}` : `M0 ${-half}V${half}`} />${absent}</g>`;
+    >${unshown ? nothing : wall}${absent}</g>`;
 }
