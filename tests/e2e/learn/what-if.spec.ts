@@ -1,16 +1,15 @@
 /** A visitor kills a node in the middle of a write, with real input and animations on. */
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import type { WorldState } from '../../../www/shared/generated/api';
 import { duringWrite, timeOf } from '../support/moment';
 import { face, Playground } from '../support/page';
+import { expectReadable, LOW_PHONES } from '../support/readable';
 
 /** A visitor reads a menu for this long. A write that was not held would end meanwhile. */
 const READING_MS = 2000;
+const TIMED_OUT = /write timed out\. Yet .* store.*timeout means “unknown”/s;
 const SLOW = { timeout: 90_000 };
-const PHONES = [
-  { width: 390, height: 664 },
-  { width: 360, height: 640 },
-];
 
 interface Place {
   /** Opens it, and returns the button that starts a write through A. */
@@ -83,23 +82,28 @@ async function holdWrite(page: Page, place: Place): Promise<Playground> {
 async function killCoordinator(ring: Playground, place: Place): Promise<Locator> {
   await ring.menuEntry('Kill A').click();
   const account = ring.page.getByTestId(place.account).first();
-  await expect(account).toContainText(/write timed out.*timeout means “unknown”/s, SLOW);
+  await expect(account).toContainText(TIMED_OUT, SLOW);
   return account;
 }
 
-/** Every line of the text is on the screen, and nothing lies over it. */
-async function expectReadable(text: Locator): Promise<void> {
-  const hiddenLines = (element: Element): number => {
-    const range = document.createRange();
-    range.selectNodeContents(element);
-    const root = element.getRootNode() as ShadowRoot;
-    const isSeen = (x: number, y: number) => element.contains(root.elementFromPoint(x, y));
-    return [...range.getClientRects()].filter(
-      ({ left, top, right, bottom, width }) =>
-        width > 4 && !(isSeen(left + 2, top + 3) && isSeen(right - 2, bottom - 3)),
-    ).length;
-  };
-  await expect.poll(() => text.evaluate(hiddenLines)).toBe(0);
+async function followOneWrite(page: Page): Promise<Playground> {
+  const ring = await Playground.openRunning(page, '/?explore');
+  await ring.button('Kill E').click();
+  if ((page.viewportSize()?.width ?? 0) < 720)
+    await page.getByRole('tab', { name: 'Health' }).click();
+  await ring.button('Follow one write').click();
+  await expect(page.locator('.story-side h2')).toHaveText('One write', SLOW);
+  return ring;
+}
+
+/** Presses Next in a story until its caption matches. */
+async function stepTo(ring: Playground, caption: RegExp): Promise<void> {
+  const count = ring.page.locator('.story-count');
+  while (!caption.test(await ring.sentence.innerText())) {
+    const before = await count.innerText();
+    await ring.button('Next').click();
+    await expect(count).not.toHaveText(before);
+  }
 }
 
 for (const [name, place] of Object.entries(PLACES)) {
@@ -124,7 +128,7 @@ for (const [name, place] of Object.entries(PLACES)) {
     await expect(page.locator(':is(.ways, .narration) .go').first()).toBeFocused();
   });
 
-  for (const phone of PHONES) {
+  for (const phone of LOW_PHONES) {
     test(`in ${name}, the account can be read at ${phone.width} px`, async ({ page }) => {
       await page.setViewportSize(phone);
       await expectReadable(await killCoordinator(await holdWrite(page, place), place));
@@ -155,4 +159,81 @@ test('the shop runs on under an open menu', async ({ page }) => {
   const before = await timeOf(page);
   await expect.poll(() => timeOf(page), SLOW).toBeGreaterThan(before + 1000);
   await expect(ring.menuEntry('Kill A')).toBeVisible();
+});
+
+for (const phone of LOW_PHONES) {
+  test(`three Restart buttons cover no account at ${phone.width} px`, async ({ page }) => {
+    await page.setViewportSize(phone);
+    await page.goto('/?lesson=2&step=2');
+    const ring = new Playground(page);
+    await expect(ring.button(/Not sure/)).toHaveAttribute('aria-disabled', 'false', SLOW);
+    for (const node of 'BA') {
+      await ring.act(node, `Kill ${node}`);
+      await expect(ring.button(`Restart ${node}`)).toHaveAttribute('aria-disabled', 'false', SLOW);
+      await expectReadable(page.getByTestId('account'));
+    }
+    await expect(ring.button(/^Restart/)).toHaveCount(3);
+    for (const button of await page.locator('.ways button').all())
+      await expect(button).toBeInViewport({ ratio: 0.99 });
+  });
+
+  test(`a story invites the coordinator’s death at ${phone.width} px`, async ({ page }) => {
+    await page.setViewportSize(phone);
+    const ring = await followOneWrite(page);
+    const invitation = ring.button(/^What if \w dies now\?$/);
+    await expect(invitation).toBeHidden();
+    await stepTo(ring, /sends the write to/);
+    const coordinator = (await ring.sentence.innerText()).charAt(0);
+    await ring.button(`What if ${coordinator} dies now?`).click();
+    await expect(page.locator('.story-side h2')).toHaveText(`What if ${coordinator} is down?`);
+    await expect(invitation).toBeHidden();
+    await expect(page.locator('.story-next')).toBeFocused();
+    await stepTo(ring, TIMED_OUT);
+    await expectReadable(ring.sentence);
+  });
+}
+
+test('a node’s menu in a story has only faults', async ({ page }) => {
+  const ring = await followOneWrite(page);
+  await ring.node('D').click();
+  await expect(page.locator('.node-menu button')).toHaveText([
+    'Kill D',
+    'Lose the disk',
+    'Isolate',
+    'Slow down',
+  ]);
+});
+
+test('a lesson’s ring invites a what-if until the visitor has tried one', async ({ page }) => {
+  const ring = new Playground(page);
+  const invitation = page.getByText('What if? Click a node to kill it.');
+  await openLesson(ring);
+  await expect(invitation).toBeInViewport();
+  await ring.act('F', 'Kill F');
+  await ring.button('Back to step 3').click();
+  await expect(ring.button(/It forwards the write/)).toBeVisible();
+  await expect(invitation).toBeHidden();
+  expect(await page.evaluate(() => localStorage['dynamo-playground.what-if'])).toBe('tried');
+  await openLesson(ring);
+  await expect(page.locator('.lesson-time')).toBeVisible();
+  await expect(invitation).toBeHidden();
+});
+
+test('the first minute’s last screen kills A during a write', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await page.goto('/');
+  const ring = new Playground(page);
+  for (const name of ['Add milk', 'Kill C', 'Add eggs', 'Kill B too', 'Add jam', 'Restart both'])
+    await ring.button(name).click();
+  const invitation = ring.button('What if A dies during a write?');
+  await expect(invitation).toBeInViewport({ ratio: 0.99, ...SLOW });
+  await duringWrite(invitation, 5, 'Space');
+  await expect(ring.node('A')).toHaveAccessibleName(/, up,/);
+  await ring.button('Continue').click();
+  await expect(page.getByTestId('caption')).toContainText(TIMED_OUT, SLOW);
+  await expectReadable(page.getByTestId('caption'));
+  const { nodes } = (await face(page, (it) => it.state())) as WorldState;
+  expect(nodes.A?.state).toBe('crashed');
+  for (const name of 'BC')
+    expect(nodes[name]?.keys['cart:ann']).toMatchObject([{ value: 'milk, eggs, jam, tea' }]);
 });

@@ -1,12 +1,11 @@
 /** The Learn mode: the ring, and a lesson's step or one caption. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { guidePanel, taskButtons } from '../features/lessons/panel';
+import { guidePanel, lineBelowRing, taskButtons } from '../features/lessons/panel';
 import { RING_TOOLS } from '../features/ring/tools';
-import { settingsNote } from '../state/content/settings-note';
 import { hasControls, isFirstMinute, isLearn } from '../state/layout';
 import { duration } from '../state/text';
-import { isAnimated, isMoving, pressNext, toggleAnimation } from '../state/ways';
+import { isAnimated, pressNext } from '../state/ways';
 import type { Mode } from '../ui/mode';
 import { lineNow } from './guide';
 import { learnHeader } from './header';
@@ -59,31 +58,16 @@ function learnFooter(parts: Parts): TemplateResult | typeof nothing {
   if (!app.run.snap) return html`<div class="narration"><p class="caption">Loading…</p></div>`;
   const silence = app.playback.beats.silence || app.idle.skipped_ms;
   const skip = `Skipping ${duration(Math.round(silence))} of idle time`;
-  const later = html`<small class="skipped-time">${silence < NOTABLE_SKIP_MS ? '' : skip}</small>`;
+  const isSkipping = silence >= NOTABLE_SKIP_MS;
+  const later = html`<small class="skipped-time ${isSkipping ? 'is-skipping' : ''}"
+    >${isSkipping ? skip : ''}</small>`;
   if (app.guide.isLesson) {
-    const settings = settingsNote(app.guide.steps, app.guide.at);
-    return html`<div class="lesson-time"><b>${settings && `This run: ${settings}`}</b>${later}
-      ${lessonPause(parts)}</div>
+    return html`${lineBelowRing(app, later)}
       ${app.ui.isPhone ? nothing : controls(parts)}`;
   }
   return html`${controls(parts)}<div class="narration">
     ${later}
     ${isFirstMinute(app) ? firstMinute.template() : transport(parts)}</div>`;
-}
-
-function lessonPause({ app, taskControls }: Parts): TemplateResult | typeof nothing {
-  const { guide, playback } = app;
-  const isPlaying = isMoving(playback);
-  // The request form has a Play button, and so do some tasks' controls.
-  const isTaskRunning =
-    guide.phase === 'task' &&
-    (isPlaying || guide.attempt?.hasActed) &&
-    taskControls.isOffered &&
-    !guide.step?.do?.controls?.some(({ action }) => action === 'pause');
-  if (!isAnimated(guide) && !isTaskRunning) return nothing;
-  // A task's controls keep the focus for the next move, and a presenter's Space goes on.
-  return html`<button class="quiet" ?data-pause=${!isTaskRunning && !guide.isPresented}
-    @click=${() => toggleAnimation(app)}>${isPlaying ? 'Pause' : 'Continue'}</button>`;
 }
 
 function controls(parts: Parts): TemplateResult | typeof nothing {

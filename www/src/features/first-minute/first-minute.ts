@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Facts } from '../../account/facts';
-import type { Command } from '../../engine/actions';
+import { Cart } from '../../narrator/cart';
 import { narrate } from '../../narrator/narrator';
 import { labelOf, sentenceOf } from '../../narrator/sentences';
 import { commandsOf } from '../../narrator/statements';
@@ -16,7 +16,7 @@ import { mainButton } from '../../ui/main-button';
 import { ARTICLE, ARTICLE_TITLE, hasManual } from '../../ui/manual';
 import { withNodeTags } from '../../ui/node-tag';
 
-type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions' | 'guide' | 'past'>;
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'guide' | 'past'>;
 
 const LOADING = 'The simulator is still loading. Your action will run when it is ready.';
 
@@ -58,12 +58,12 @@ export class FirstMinute {
 
   /** Does what the main button offers. */
   next = (): void => {
-    const { run, ui, playback } = this.app;
+    const { run, ui, playback, actions } = this.app;
     if (!run.snap || this.#sending || playback.beats.isGoing) return;
     this.#isPaused = false;
     const { action } = narrate(run, run.snap, !playback.beats.isExhausted);
     if (!action) return;
-    if ('command' in action) this.#send(commandsOf(action));
+    if ('command' in action) this.#send(actions.actAtOnce(commandsOf(action)));
     else if (action.do === 'start-lessons') ui.guard(ui.go(toLesson(1)));
     else this.#play();
   };
@@ -100,6 +100,7 @@ export class FirstMinute {
       >${isAccount ? html`<span>${withNodeTags(run, tied(caption))}</span>` : tied(caption)}</p>
       <div class="buttons ${isOver && hasMain ? 'paths' : ''}">
         ${run.acted ? html`<button class="quiet" @click=${again}>Start over</button>` : nothing}
+        ${isOver ? this.#whatIf() : nothing}
         ${isOver && hasMain ? this.#article() : nothing} ${hasMain ? main : nothing}
         ${isOver && hasMain ? this.#explore() : nothing}
       </div>`;
@@ -114,6 +115,19 @@ export class FirstMinute {
       ui.changed();
     };
     ui.guard(load());
+  }
+
+  #whatIf(): TemplateResult | typeof nothing {
+    const { run } = this.app;
+    const cart = run.snap && new Cart(run, run.snap);
+    const node = cart?.coordinator(cart.nodes('up'));
+    if (!node) return nothing;
+    const start = (): void => {
+      this.#isPaused = false;
+      this.#send(import('./what-if').then((it) => it.killDuringWrite(this.app, node)));
+      this.app.ui.changed();
+    };
+    return html`<button class="btn" @click=${start}>What if ${node} dies during a write?</button>`;
   }
 
   #article(): TemplateResult | typeof nothing {
@@ -131,9 +145,9 @@ export class FirstMinute {
     ui.guard(playback.beats.goWhile(isWorking));
   }
 
-  #send(commands: Command[]): void {
-    const { ui, actions } = this.app;
-    this.#sending = actions.actAtOnce(commands).then(() => {
+  #send(commands: Promise<void>): void {
+    const { ui } = this.app;
+    this.#sending = commands.catch(ui.say).then(() => {
       this.#sending = undefined;
       ui.changed();
     });

@@ -15,7 +15,7 @@ import type { Deps } from './panel';
 import { revealed } from './question';
 
 /** A node's menu has the repairs of any further nodes. */
-const REPAIRS_MAX = 2;
+const REPAIRS_MAX = 3;
 const UNDO: Record<string, Control> = {
   down: FAULTS.kill.undo,
   paused: FAULTS.pause.undo,

@@ -29,6 +29,8 @@ import { progressBar } from './progress-bar';
 import { question } from './question';
 import { task } from './task';
 
+export { ringLine } from './ring-line';
+
 const styled = new WeakSet<Node>();
 
 /** The element is still detached when its `ref` is set. */

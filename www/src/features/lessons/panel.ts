@@ -28,6 +28,7 @@ export function wayIn(app: Deps): TemplateResult | typeof nothing {
 
 let loading: Promise<unknown> | undefined;
 let lesson: ((app: Deps, controls: unknown) => TemplateResult) | undefined;
+let ringLine: ((app: Deps, skipped: TemplateResult) => TemplateResult) | undefined;
 
 /** `controls` is the request form, where it belongs inside the panel. */
 export function guidePanel(app: Deps, controls: unknown = nothing): TemplateResult {
@@ -36,12 +37,17 @@ export function guidePanel(app: Deps, controls: unknown = nothing): TemplateResu
   loading ??= import('./lesson').then(
     (module) => {
       lesson = module.lesson;
+      ringLine = module.ringLine;
     },
     () => app.ui.say(notLoaded('The lesson')),
   );
   void loading.then(() => lesson && app.ui.changed());
   return html`<p class="lesson note">Loading…</p>`;
 }
+
+/** It appears with the lesson's panel. */
+export const lineBelowRing = (app: Deps, skipped: TemplateResult): TemplateResult | undefined =>
+  ringLine?.(app, skipped);
 
 function list(app: Deps): TemplateResult {
   const { guide } = app;

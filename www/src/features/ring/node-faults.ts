@@ -21,11 +21,10 @@ export function nodeFaults(app: Deps, node: string): NodeAction[] {
   const state = stateWord(run.frame.nodeState(index));
   const others = ring.nodes.map(({ name }) => name).filter((name) => name !== node);
   const isRemovable = !hasLeft(ring, node) && others.some((name) => !hasLeft(ring, name));
-  const note = ui.stories?.takesFaults ? WHAT_IF : undefined;
   const remove = () => {
     const act = () => actions.act({ leave: { node } });
     const title = 'Its ranges move to the other nodes for good';
-    return [{ label: `Remove ${node} for good`, title, note, act }];
+    return [{ label: `Remove ${node} for good`, title, act }];
   };
   const condition: NodeCondition = {
     state,
@@ -44,10 +43,11 @@ export function nodeFaults(app: Deps, node: string): NodeAction[] {
     ui.emit('inspect');
   };
   const isInspected = ui.selection.tab === 'node' && ui.selection.node === index;
+  const faulty = faultActions(faults, node, condition, (commands) => actions.actAtOnce(commands));
+  // The other entries would end the story, or are no what-if.
+  if (ui.stories?.takesFaults) return faulty.map((action) => ({ ...action, note: WHAT_IF }));
   return [
-    ...faultActions(faults, node, condition, (commands) => actions.actAtOnce(commands)).map(
-      (action) => ({ ...action, note }),
-    ),
+    ...faulty,
     ...otherActions({
       remove: isRemovable && (!isLesson || hasControls(app)) && { act: () => {}, submenu: remove },
       followGossip: !isLearn(app) && !hasLeft(ring, node) && gossipOffer(app, { about: node })[0],

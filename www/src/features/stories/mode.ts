@@ -35,7 +35,7 @@ function side({ run, ui }: Deps, stories: Storyteller): TemplateResult | typeof 
     ${button({ label: back, act: stories.close }, 'story-exit')} ${button(stories.undoOffer() ?? stories.anotherOffer())}
     ${sides.length > 1 ? html`<p class="story-partition">${markIcon('cut')} ${partitionText(sides, zones)}</p>` : nothing}
     ${quorumCards(run, step.spotlight)} ${comparisonCards(step.comparison)}
-    ${button(stories.hintOffer(), 'hint-offer')}
+    ${button(stories.hintOffer(), 'hint-offer')} ${button(stories.whatIfOffer(), 'what-if-offer')}
     ${step.reality ? reality : nothing} ${story.key && !story.branch ? history : nothing}</aside>`;
 }
 

@@ -1,6 +1,7 @@
 /** Prepares a key's story for the screen: explains every version on a card, and keeps captions short. */
 
-import { distinct, type Facts } from './facts';
+import type { TracedRequest } from '../../engine/types';
+import { distinct, endOf, type Facts } from './facts';
 import type { Step, Story } from './story';
 import { sentences, wordsOf } from './words';
 
@@ -66,6 +67,18 @@ function requestOf(facts: Facts, steps: readonly Step[], index: number): Step['r
   return isPictured ? { op, started_ms } : undefined;
 }
 
+function awaitedCoordinator(facts: Facts, write: TracedRequest, at_ms: number): string | undefined {
+  const { coordinator, calls, is_read, need } = write;
+  if (is_read || coordinator === null || endOf(write) <= at_ms) return undefined;
+  // With its quorum, the coordinator has answered, although the client may not know yet.
+  const acknowledged = calls.filter(({ answered_ms }) => (answered_ms ?? Infinity) <= at_ms);
+  if (acknowledged.length >= need) return undefined;
+  const hasSent = calls.some(
+    ({ from, node, sent_ms }) => from === coordinator && node !== from && sent_ms <= at_ms,
+  );
+  return hasSent ? facts.moment.names[coordinator] : undefined;
+}
+
 /** `shown` are the versions that earlier steps have explained. */
 export function staged(facts: Facts, story: Story, shown: readonly number[] = []): Story {
   const [{ contents }, cast] = [wordsOf(facts), castOf(facts, story.steps)];
@@ -88,6 +101,7 @@ export function staged(facts: Facts, story: Story, shown: readonly number[] = []
     const staged = {
       ...rest,
       request: requestOf(facts, story.steps, i),
+      coordinator: request ? awaitedCoordinator(facts, request, at_ms) : undefined,
       at_ms,
       text: whole,
       spotlight: {

@@ -5,6 +5,7 @@ import type { Command } from '../../engine/actions';
 import type { About } from '../../engine/types';
 import type { App } from '../../state/app';
 import type { Ending } from '../../state/excursions';
+import { FAULTS } from '../../state/faults';
 import type { Position, Topic } from '../../state/gossip';
 import { isLearn } from '../../state/layout';
 import { scriptUntil } from '../../state/runs';
@@ -267,6 +268,19 @@ export class Storyteller implements Stories {
       if (search === this.#search) this.#search = null;
       ui.changed();
     }
+  }
+
+  /** Offers to kill the coordinator of a write that is in flight. */
+  whatIfOffer(): Offer | undefined {
+    const node = this.player.step?.coordinator;
+    if (!node || this.story?.branch || !this.takesFaults) return undefined;
+    if (this.app.run.snap?.state.nodes[node]?.state !== 'up') return undefined;
+    const act = async () => {
+      if (this.isSearching) return;
+      await this.whatIf(FAULTS.kill.begin.commands([node]));
+      (await this.page.find('.story-next'))?.focus({ preventScroll: true });
+    };
+    return { label: `What if ${node} dies now?`, act };
   }
 
   /** In a what-if, offers the step at which it has left the real story. */

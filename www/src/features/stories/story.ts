@@ -28,6 +28,8 @@ export interface Step {
   comparison?: Comparison;
   /** The request that it pictures. */
   request?: { op: number; started_ms: number };
+  /** The name of a coordinator that has sent the pictured write, and has yet to answer. */
+  coordinator?: string;
   /** Set if the text is the account of a what-if: what really happened. */
   reality?: string;
 }

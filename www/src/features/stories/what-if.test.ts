@@ -156,6 +156,24 @@ test.each([
   );
 });
 
+test('a story offers to kill the coordinator only while its write is in flight', async () => {
+  const { stories, story, player, sequel } = await sloppyWrite(/adds/);
+  const offers = [];
+  for (const at of story.steps.keys()) {
+    await player.approach(at);
+    const offer = stories.whatIfOffer();
+    offers.push(offer?.label);
+    if (!offer) continue;
+    await offer.act();
+    expect(sequel()).toMatch(/The coordinator G went down.*timed out\. Yet G/);
+    expect(stories.whatIfOffer()).toBeUndefined();
+    await stories.undoOffer().act();
+  }
+  const sent = story.steps.findIndex(({ text }) => /sends the write/.test(text));
+  expect(offers.indexOf('What if G dies now?')).toBe(sent);
+  expect(offers.at(-1)).toBeUndefined();
+});
+
 test('faults add up, a step back undoes one, and a refused one changes nothing', async () => {
   const { app, stories, story, player } = await sloppyWrite(/forwards/);
   const [at, { digest }] = [player.at, app.run.frame];
