@@ -13,8 +13,10 @@ use crate::alarm::{Alarm, now_ms};
 use crate::link::{Link, Transport};
 use crate::node::{Node, Reply, SECRET, State, or_panic};
 
+/// Long enough for a slow machine. A message to a killed node is sent again only after this time.
+const REPLICA_TIMEOUT_MS: u32 = 10_000;
 /// Only a failing test waits this long.
-const DEADLINE_MS: f64 = 15_000.0;
+const DEADLINE_MS: f64 = 2.5 * REPLICA_TIMEOUT_MS as f64;
 /// Reading the state of all nodes after every packet would starve them.
 const CHECK_INTERVAL_MS: f64 = 20.0;
 
@@ -40,9 +42,8 @@ impl Ring {
             "handoff_interval_ms": 50,
             "anti_entropy": false,
             "read_repair": false,
-            // No request times out within a test's deadline, however slow the machine is.
-            "replica_timeout_ms": 20_000,
-            "request_timeout_ms": 30_000,
+            "replica_timeout_ms": REPLICA_TIMEOUT_MS,
+            "request_timeout_ms": 3 * REPLICA_TIMEOUT_MS,
         });
         for (setting, value) in settings.as_object().expect("the settings are an object") {
             config[setting] = value.clone();
@@ -155,12 +156,13 @@ impl Ring {
         }
     }
 
-    /// The coordinator chooses its replicas at once, from its suspicions. Waiting until those are
-    /// right makes the outcome independent of the machine's speed.
+    /// Suspicions decide which replicas a coordinator asks, and when a fallback node hands off a
+    /// hint. Waiting until all are right makes the outcome independent of the machine's speed.
     async fn request(&mut self, via: char, send: impl FnOnce(&mut Peer) -> f64) -> Reply {
-        self.until("the coordinator suspects exactly the nodes that it cannot reach", |ring| {
-            let State { members, suspects, .. } = ring.state(via);
-            suspects == members.into_iter().filter(|&to| !ring.can_reach(via, to)).collect()
+        self.until("each node suspects exactly the nodes that it cannot reach", |ring| {
+            ring.states().all(|(name, State { members, suspects, .. })| {
+                suspects == members.into_iter().filter(|&to| !ring.can_reach(name, to)).collect()
+            })
         })
         .await;
         let node = self.node(via);
