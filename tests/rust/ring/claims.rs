@@ -137,7 +137,7 @@ pub async fn writes_on_both_sides_of_a_partition_are_siblings_until_a_put_with_t
 
 /// §4.7
 pub async fn an_erased_node_is_refilled_without_any_request(transport: Transport) {
-    let settings = json!({ "anti_entropy": true, "anti_entropy_interval_ms": 200 });
+    let settings = json!({ "anti_entropy": true, "anti_entropy_interval_ms": 400 });
     let mut ring = Ring::found(transport, &NODES, settings).await;
     let keys: Vec<String> = (0..12).map(|number| format!("cart:{number}")).collect();
     for key in &keys {

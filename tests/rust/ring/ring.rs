@@ -37,9 +37,9 @@ impl Ring {
     pub async fn found(transport: Transport, founders: &[char], settings: Value) -> Ring {
         let mut config = json!({
             "partitioning": { "strategy": 3, "partitions": 12 },
-            "gossip_interval_ms": 50,
-            "suspect_after_ms": 500,
-            "handoff_interval_ms": 50,
+            "gossip_interval_ms": 100,
+            "suspect_after_ms": 1_000,
+            "handoff_interval_ms": 100,
             "anti_entropy": false,
             "read_repair": false,
             "replica_timeout_ms": REPLICA_TIMEOUT_MS,
