@@ -13,7 +13,7 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 
-const RELEASED_COMMIT: &str = "b383f9d9";
+const RELEASED_COMMIT: &str = "0826de50";
 /// The module `wasm` is compiled only for this target.
 const WASM: &str = "wasm32-unknown-unknown";
 
