@@ -1,6 +1,7 @@
 // Random clicks and key presses in the form for a visitor's key. After each, the nodes must store
 // exactly what the visitor chose, which a model of versions and contexts predicts.
 
+import { isDeepStrictEqual } from 'node:util';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { Rng } from '../../www/shared/rng';
 import { liveKeyRing } from '../../www/src/features/live/key-ring';
@@ -37,6 +38,14 @@ const BYTES = [Buffer.of(0xff, 1), Buffer.of(0xff, 0), Buffer.alloc(5_000, 0xfe)
 const isText = (value) => typeof value === 'string';
 const describeVersion = ({ value, metadata = {} }) =>
   JSON.stringify([value, Object.entries(metadata).sort()]);
+
+/** Returns the value and the pairs that fields hold, given their texts by label. */
+function contentOf(fields) {
+  const rows = [1, 2, 3, 4].map((row) =>
+    ['name', 'value'].map((it) => fields[`Metadata ${it} ${row}`] ?? ''),
+  );
+  return { value: fields.Value, pairs: rows.filter(([name, value]) => name || value) };
+}
 
 /** Each has a form, `run` for what takes time, a `put` of another client, and the nodes' keys. */
 const RINGS = {
@@ -103,6 +112,8 @@ class Visitor {
   /** For each key, the values that are stored, and those that the visitor's context covers. */
   #records = new Map();
   #typed = { Key: '', Value: '' };
+  /** The value and the metadata that were last put or filled in. A get may replace only these. */
+  #settled = { value: '', pairs: [] };
   /** The kinds of writes and refusals that have occurred. */
   exercised = new Set();
 
@@ -154,20 +165,46 @@ class Visitor {
     this.record.seen = this.record.stored;
   }
 
-  #expectPut(kind) {
-    const rows = [1, 2].map((row) =>
-      ['name', 'value'].map((it) => this.#typed[`Metadata ${it} ${row}`] ?? ''),
-    );
-    const pairs = rows.filter(([name, value]) => name || value);
+  /** A get may fill a field only with the one stored version, and never over what was typed. */
+  #expectGet() {
+    this.#expectRead();
+    const { stored } = this.record;
+    const shown = Object.fromEntries(this.screen.controls.map((it) => [it.label, it['.value']]));
+    const [before, after] = [this.#typed, shown].map(contentOf);
+    for (const part of ['value', 'pairs']) {
+      if (isDeepStrictEqual(before[part], after[part])) continue;
+      if (before[part].length > 0) expect(before[part]).toEqual(this.#settled[part]);
+      expect(stored).toHaveLength(1);
+      if (part === 'value') expect(after.value).toBe(stored[0].value);
+      else expect(Object.fromEntries(after.pairs)).toEqual(stored[0].metadata);
+      this.exercised.add('fill');
+    }
+    const [{ value, metadata = {} } = {}] = stored;
+    if (after.value === value) this.#settled.value = value;
+    if (isDeepStrictEqual(Object.fromEntries(after.pairs), metadata))
+      this.#settled.pairs = after.pairs;
+    this.#typed = { ...shown, Key: this.#typed.Key };
+  }
+
+  /** `before` is the text of the screen before the put. */
+  #expectPut(kind, before) {
+    const { value, pairs } = contentOf(this.#typed);
     const metadata = Object.fromEntries(pairs);
     if ('' in metadata || Object.keys(metadata).length < pairs.length) {
       expect(this.screen.text).toMatch(/The metadata .*(needs a name|twice)/s);
-    } else this.#expectWrite(kind, { value: this.#typed.Value, metadata });
+      return;
+    }
+    const names = (this.record.seen ?? []).flatMap((it) => Object.keys(it.metadata));
+    const isDropping = names.some((name) => !(name in metadata));
+    expect(before.includes('drops the metadata')).toBe(isDropping);
+    if (isDropping) this.exercised.add('warning');
+    this.#settled = { value, pairs };
+    this.#expectWrite(kind, { value, metadata });
   }
 
   async get() {
     await this.click('Get');
-    this.#expectRead();
+    this.#expectGet();
     const { stored } = this.record;
     if (stored.length < 2) return;
     const isWhole = stored.every(({ value }) => isText(value));
@@ -178,8 +215,9 @@ class Visitor {
   }
 
   async put() {
+    const { text } = this.screen;
     await this.click('Put');
-    this.#expectPut('put');
+    this.#expectPut('put', text);
   }
 
   async delete() {
@@ -189,9 +227,11 @@ class Visitor {
   }
 
   async enter(control) {
+    const { text } = this.screen;
     await this.#dispatch(control, 'keydown', { key: 'Enter' });
-    if (control.label === 'Key') this.#expectRead();
-    else if (/^(Value|Metadata)/.test(control.label) && this.#typed.Value) this.#expectPut('enter');
+    if (control.label === 'Key') this.#expectGet();
+    else if (/^(Value|Metadata)/.test(control.label) && this.#typed.Value)
+      this.#expectPut('enter', text);
   }
 
   async keep(rng) {
@@ -315,6 +355,8 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
         'delete',
         'keep',
         'merge',
+        'fill',
+        'warning',
         ...(kind === 'real' ? ['curl'] : []),
       ];
       if (!process.env.SEEDS) expect(visitor.exercised).toEqual(new Set(expected));
@@ -336,6 +378,56 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
       await visitor.click('Get that key');
       expect(visitor.screen.text).toContain('café␣ has the value: milk');
     }));
+
+  test('a get fills the fields, so that an edited value keeps its metadata', () =>
+    RINGS[kind](async (ring) => {
+      const visitor = new Visitor(ring);
+      const metadata = { 'content-type': 'application/json', by: 'Ann' };
+      const stored = () => ring.stores()[0].order.map(describeVersion);
+      await ring.run(() => ring.put('order', '{"qty":1}', metadata));
+      visitor.type('Key', 'note');
+      visitor.type('Value', 'hello');
+      await visitor.put();
+      visitor.type('Key', 'order');
+      await visitor.click('Get');
+      expect(visitor.control('Value')['.value']).toBe('{"qty":1}');
+      visitor.type('Value', '{"qty":2}');
+      await visitor.click('Get');
+      await visitor.click('Put');
+      expect(stored()).toEqual([describeVersion({ value: '{"qty":2}', metadata })]);
+
+      const name = visitor.control('Metadata name 1')['.value'];
+      visitor.type('Metadata name 1', '');
+      visitor.type('Metadata value 1', '');
+      await visitor.click('Get');
+      expect(visitor.screen.text).toContain(`drops the metadata “${name}”.`);
+      await visitor.click('Restore it');
+      await visitor.click('Put');
+      expect(stored()).toEqual([describeVersion({ value: '{"qty":2}', metadata })]);
+    }));
+
+  test('a cut value has its length and its rest, and siblings say where they differ', () =>
+    RINGS[kind](async (ring) => {
+      const visitor = new Visitor(ring);
+      const values = ['left', 'lent'].map((end) => `${'😀'.repeat(2_500)}${end}`);
+      for (const value of values) await ring.run(() => ring.put('k', value, {}));
+      visitor.type('Key', 'k');
+      await visitor.click('Get');
+      const { text, controls } = visitor.screen;
+      expect(text).toContain('Show all 2,504 characters');
+      expect(text).toMatch(/differs from sibling 1 at character 2,503, where it has “[fn]t”/);
+      const whole = controls.filter(({ label }) => label === 'Whole text');
+      expect(whole.map((it) => it['.value']).sort()).toEqual(values);
+    }));
+
+  test('a value that is too large is refused with the limit', () =>
+    RINGS[kind](async (ring) => {
+      const visitor = new Visitor(ring);
+      visitor.type('Key', 'k');
+      visitor.type('Value', 'é'.repeat(550_000));
+      await visitor.click('Put');
+      expect(visitor.screen.text).toMatch(/found 1100000 bytes.*allowed up to 1048576/);
+    }));
 });
 
 test('siblings that are too long for the page can only be resolved with curl', () =>
@@ -347,6 +439,21 @@ test('siblings that are too long for the page can only be resolved with curl', (
     await visitor.click('Get');
     expect(visitor.screen.text).toMatch(/too long.*curl .*keys\?key=k/);
     expect(visitor.screen.controls.filter(({ label }) => /Keep|Merge/.test(label))).toEqual([]);
+  }));
+
+test('a binary value has its length, or else the command that saves all of it', () =>
+  RINGS.real(async (ring) => {
+    const visitor = new Visitor(ring);
+    const textAfterGet = async (bytes) => {
+      const base64 = Buffer.alloc(bytes, 0xfe).toString('base64');
+      await ring.run(() => ring.put(`k${bytes}`, { base64 }, {}));
+      visitor.type('Key', `k${bytes}`);
+      await visitor.click('Get');
+      expect(visitor.control('Value')['.value']).toBe('');
+      return visitor.screen.text;
+    };
+    expect(await textAfterGet(1_000)).toMatch(/Show all 1,000 bytes(?!.*curl)/);
+    expect(await textAfterGet(5_000)).toMatch(/the first 4,096 bytes.*curl .*-o value.bin .*k5000/);
   }));
 
 test('a merge stays open with its edits if its put fails, and ends with the run', async () => {

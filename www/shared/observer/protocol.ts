@@ -94,6 +94,9 @@ export interface Commands {
 
 export type Result = { id: number; value: unknown } | { id: number; error: string };
 
+/** A response has only this many bytes of a binary value. */
+export const BINARY_BYTES_MAX = 4_096;
+
 /** The error of a result that exceeds a packet. Released nodes give no other sign of it. */
 export const RESPONSE_TOO_LARGE = 'the response is too large for the page; use the HTTP API';
 

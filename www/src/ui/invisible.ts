@@ -17,7 +17,8 @@ export function visible(text: string): string {
   return text === text.normalize() ? marked : marked.replace(DECOMPOSED, codePoint);
 }
 
-const appearance = (text: string): string =>
+/** Equal for texts that a reader cannot tell apart. */
+export const appearance = (text: string): string =>
   text
     .replace(/\p{White_Space}/gu, ' ')
     .replace(INVISIBLE, '')

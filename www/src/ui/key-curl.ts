@@ -25,14 +25,14 @@ function headersOf(versions: readonly Version[]): string[] {
 }
 
 /**
- * Returns two commands for a POSIX shell. The first saves the siblings and remembers their context,
- * and the second replaces them by a file. The secret stays off the screen.
+ * Returns commands for a POSIX shell. `read` saves the siblings and remembers their context, `write`
+ * replaces them by a file, and `save` saves a single value. The secret stays off the screen.
  */
 export function curlCommands(
   address: string,
   key: string,
   versions: readonly Version[],
-): { read: string; write: string } {
+): { read: string; write: string; save: string } {
   const url = quoted(`${address}?key=${encodeURIComponent(key)}`);
   const curl = 'curl -sS -H "Authorization: Bearer $DYNAMO_SECRET"';
   const context = "grep -i '^x-dynamo-context' | tr -d '\\r'";
@@ -41,5 +41,6 @@ export function curlCommands(
     read: `SEEN=$(${curl} -H 'Accept: application/json' -D - -o siblings.json ${url} | ${context})`,
     // If the file is missing, some versions of curl send an empty value with -d, but never with -T.
     write: `${curl} -H "\${SEEN:?}" ${headers.join('')}-T resolved.bin ${url}`,
+    save: `${curl} -o value.bin ${url}`,
   };
 }

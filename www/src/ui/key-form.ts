@@ -3,20 +3,22 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyError } from '../../shared/key';
 import { RESPONSE_TOO_LARGE } from '../../shared/observer/protocol';
+import { listed } from '../../shared/prose.ts';
 import type { OpKind, OpView, Version } from '../engine/types';
 import { shortened } from '../state/text';
 import { lookalike, visible } from './invisible';
 import { ownKeyAccount } from './key-account';
 import { CLIENTS, KeyClient, type KeyRing } from './key-client';
 import { enterHandler, focusSoon, singleClick, textBox, textOf } from './key-controls';
-import { isBinary, Merge } from './key-merge';
+import { isBinary, Merge, metadataChoices } from './key-merge';
 import { MetadataFields, metadataOf } from './key-metadata';
-import { curlAdvice, versionList } from './key-versions';
+import { binaryAdvice, curlAdvice, isPartial, versionList } from './key-versions';
 import { placeText, resultText } from './key-words';
 import { markIcon } from './marks';
 
 export const KEY_FORM_TITLE = 'Put or get your own key';
 const KNOWN_KEYS_MAX = 400;
+const DROPPED_NAMES_MAX = 3;
 /** It takes the focus from a button that disappears. Pressing it again writes nothing. */
 const GET_BUTTON = '.key-form [value=get]';
 
@@ -26,6 +28,8 @@ export class KeyForm {
   readonly client: KeyClient;
   readonly #fields: Record<'Key' | 'Value', string>;
   readonly #metadata: MetadataFields;
+  /** What the fields held after the last put or get. Anything else is unsent, so no get replaces it. */
+  readonly #replaceable: { value: string; metadata: string };
   #error = '';
   #merge: Merge | undefined;
   /** The keys that had a value during this visit. The ring lists only its latest requests. */
@@ -38,6 +42,7 @@ export class KeyForm {
   ) {
     this.client = new KeyClient(ring);
     this.#fields = { Key: key, Value: value };
+    this.#replaceable = { value, metadata: '' };
     this.#metadata = new MetadataFields(() => ring.changed(), this.#putOnEnter);
   }
 
@@ -71,7 +76,7 @@ export class KeyForm {
     const isParticipant = this.ring.participant?.() !== undefined;
     return html`<form class="key-form" aria-label="Request form" @submit=${(event: Event) => event.preventDefault()}>
       ${this.#field('Key', (event) => this.#send('get', event))} ${this.#field('Value', this.#putOnEnter)}
-      ${this.#metadata.template()} ${this.#sideChoice()}
+      ${this.#metadata.template()} ${this.#sideChoice()} ${this.#warnings()}
       <div class="key-buttons">${this.#sendButton('put', 'Put')} ${this.#sendButton('get', 'Get')}</div>
       <div class="key-answer">${this.#aboutKey()} ${this.#answer()}</div>
       <details><summary>Advanced</summary>${isParticipant ? nothing : this.#routing()}
@@ -95,11 +100,58 @@ export class KeyForm {
 
   /** Sends the request that the fields describe. */
   #send(kind: OpKind, event: Event): void {
-    void this.#request(event, () => {
+    void this.#request(event, async () => {
+      const { key } = this;
       const metadata = kind === 'put' ? metadataOf(this.#metadata.pairs) : {};
+      const sent = { value: this.#fields.Value, metadata: this.#metadata.text };
       this.#merge = undefined;
-      return this.client.send(kind, this.key, this.#fields.Value, metadata);
+      await this.client.send(kind, key, sent.value, metadata);
+      const op = this.#latest(key);
+      if (op?.kind !== kind || op.outcome !== 'ok') return;
+      if (kind === 'put') Object.assign(this.#replaceable, sent);
+      else if (kind === 'get' && key === this.key) this.#fill(op.versions);
     });
+  }
+
+  /** Offers a single text version for editing, except in fields where the visitor has typed. */
+  #fill([version, ...siblings]: readonly Version[]): void {
+    if (typeof version?.value !== 'string' || siblings.length > 0) return;
+    const replaceable = this.#replaceable;
+    if (['', replaceable.value].includes(this.#fields.Value)) {
+      this.#fields.Value = version.value;
+      replaceable.value = version.value;
+    }
+    if (['', replaceable.metadata].includes(this.#metadata.text)) {
+      this.#metadata.fill(version.metadata);
+      replaceable.metadata = this.#metadata.text;
+    }
+  }
+
+  /** Says, before a put, what it would change that the visitor may not mean to. */
+  #warnings(): TemplateResult {
+    const { pairs } = this.#metadata;
+    const texts = [this.#fields.Value, ...pairs.map(({ value }) => value)];
+    const hasReturns = texts.some((text) => text.includes('\r'));
+    return html`${hasReturns ? html`<p>If you edit a field, its CR LF and CR line endings become LF.</p>` : nothing}
+      ${this.#droppedMetadata()}`;
+  }
+
+  #droppedMetadata(): TemplateResult | typeof nothing {
+    const dropped = metadataChoices(this.client.lastSeen(this.key)?.versions ?? []).filter(
+      ({ name }) => !this.#metadata.pairs.some((pair) => pair.name === name),
+    );
+    if (dropped.length === 0) return nothing;
+    const names = dropped.map(({ name }) => `“${shortened(visible(name))}”`);
+    const what = names.length > DROPPED_NAMES_MAX ? `under ${names.length} names` : listed(names);
+    const restore = (event: Event) => {
+      this.#metadata.add(dropped.map(({ name, picked }) => ({ name, value: picked ?? '' })));
+      this.ring.changed();
+      focusSoon(event, '.key-pair:last-child textarea');
+    };
+    // Siblings may disagree about a value. Their merge asks which to take.
+    const isAgreed = dropped.every(({ picked }) => picked !== undefined);
+    return html`<p><span data-announce>A put from these fields drops the metadata ${what}.</span>
+      ${isAgreed ? html`<button type="button" class="link" @click=${restore}>Restore it</button>` : nothing}</p>`;
   }
 
   #putOnEnter = (event: Event): void => {
@@ -258,6 +310,7 @@ export class KeyForm {
     if (error === RESPONSE_TOO_LARGE || (versions.length > 1 && versions.some(isBinary))) {
       return curlAdvice(get, this.ring.keysAddress?.());
     }
+    if (versions.some(isPartial)) return binaryAdvice(get, this.ring.keysAddress?.());
     if (merge) return this.#mergeEditor(merge);
     if (outcome === 'ok' && versions.every((it) => it.deleted)) return this.#whyMissing(get.key);
     if (versions.length < 2) return nothing;

@@ -35,12 +35,29 @@ export function metadataOf(pairs: readonly Pair[]): Metadata {
 }
 
 export class MetadataFields {
-  readonly pairs: Pair[] = [{ name: '', value: '' }];
+  pairs: Pair[] = [{ name: '', value: '' }];
 
   constructor(
     private readonly changed: () => void,
     private readonly onEnter: (event: Event) => void,
   ) {}
+
+  /** Replaces what the fields hold. */
+  fill(metadata: Metadata = {}): void {
+    const pairs = Object.entries(metadata).map(([name, value]) => ({ name, value }));
+    this.pairs = pairs.length > 0 ? pairs : [{ name: '', value: '' }];
+  }
+
+  /** Adds pairs, in place of the empty ones. */
+  add(added: readonly Pair[]): void {
+    this.pairs = [...this.pairs.filter(({ name, value }) => name || value), ...added];
+  }
+
+  /** Equal whenever the fields hold the same; empty if they hold nothing. */
+  get text(): string {
+    const filled = this.pairs.filter(({ name, value }) => name || value);
+    return filled.length > 0 ? JSON.stringify(filled) : '';
+  }
 
   template(): TemplateResult {
     const rows = this.pairs.map((pair, index) => {
