@@ -10,11 +10,13 @@
  * While the node is held, its clock stands still, and the packets of requests and handoffs wait.
  * Background packets pass, so that no node suspects another when the clocks advance. The node
  * cannot tell a hold from a fast network. The end of a hold loses nothing: all packets leave.
+ *
+ * The wall clock runs on, so after a minute the node assumes that its machine was suspended. It then
+ * probes a member before it sends it a repair. Probes are background packets, so the repair follows.
  */
 
 import { Peer } from '../../../pkg/dynamo_peer.js';
 import type { PacketMessage } from '../../../shared/generated/api';
-import { KEY_BYTES_MAX } from '../../../shared/generated/limits';
 import type { StoppableClock } from '../../../shared/host/clock';
 import type { Gate, PeerHost } from '../../../shared/host/peerhost';
 import type { PacketCounts } from '../../../shared/links/link';
@@ -58,8 +60,6 @@ interface Held {
   parties: HoldParties;
   queue: (WaitingPacket & { bytes: Uint8Array })[];
   lease?: ReturnType<typeof setTimeout>;
-  /** When the hold last gave the node an input, by the wall clock. */
-  inputAt: number;
 }
 
 export const LEASE_MS = 10_000;
@@ -67,8 +67,6 @@ export const LEASE_MS = 10_000;
 export const QUEUE_MAX = 128;
 /** An observer that is watching polls more often than this. */
 const WATCHING_MS = 3_000;
-/** With a lease added, this is well below the minute after which a node assumes a suspension. */
-const INPUT_MS = 20_000;
 
 export class Hold implements Gate {
   readonly #clock: StoppableClock;
@@ -135,19 +133,13 @@ export class Hold implements Gate {
     const { by, at, byOtherAt } = this.#observed;
     const strangerAt = by === parties.observer ? byOtherAt : at;
     if (this.#state.is === 'held' || Date.now() < strangerAt + WATCHING_MS) return;
-    this.#state = { is: 'held', parties, queue: [], inputAt: Date.now() };
+    this.#state = { is: 'held', parties, queue: [] };
     this.#clock.stop();
   }
 
   #renew(state: Held): void {
     clearTimeout(state.lease);
     state.lease = setTimeout(() => this.#break('lease'), LEASE_MS);
-    if (Date.now() < state.inputAt + INPUT_MS) return;
-    state.inputAt = Date.now();
-    // The wall clock runs on. After a long gap between two inputs, the node would assume that its
-    // machine had been suspended, and defer its read repairs. It refuses this read at once.
-    const tooLong = new Uint8Array(KEY_BYTES_MAX + 1);
-    void this.#host?.get(tooLong, { context: '', r: 0, w: 0, timeoutMs: 0 });
   }
 
   #release(state: Held, isChosen: (packet: WaitingPacket) => boolean): void {
