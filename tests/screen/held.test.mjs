@@ -59,8 +59,7 @@ test('an isolated replica loses its packet, and time runs until a fallback node 
     const shown = phases.flatMap(({ flights, skippedMs }) =>
       flights ? arrowsOf(one, flights).join() : skippedMs ? 'time runs' : [],
     );
-    // D does not suspect B until its first handoff has failed.
-    expect(shown.join(' ')).toBe('A→C,A✕B C→A time runs A→D D→A time runs D✕B');
+    expect(shown).toEqual(['A→C,A✕B', 'C→A', 'time runs', 'A→D', 'D→A']);
     expect(holdersOf(one, 'milk')).toEqual(['A', 'C', 'D for B']);
     expect(caption(one)).toMatch(/^Ann’s write succeeded without B/);
   }));
@@ -99,7 +98,7 @@ test('after a pause of 90 seconds, a read still repairs a stale replica', () =>
     await world.scheduler.pass(90_000);
     expect(holdersOf(one, 'milk')).toEqual(['A']);
     const phases = await finish(one);
-    // A node that had assumed a suspension would defer the repair until time has run.
+    // No time has run, so this was read repair, and not anti-entropy.
     expect(phases.filter(({ skippedMs }) => skippedMs)).toEqual([]);
     expect([op.outcome, ring.held.hops, holdersOf(one, 'milk')]).toEqual(['ok', 4, [...'ABC']]);
   }));

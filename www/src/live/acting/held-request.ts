@@ -228,13 +228,19 @@ export class HeldRequest {
     else if (standstill) await this.#runClocks(standstill);
   }
 
-  async #hop({ waiting, running }: Standstill): Promise<void> {
+  #isLost({ from, to }: HeldPacket, { running }: Standstill): boolean {
+    return !running.includes(to) || isBlocked(this.#ring.members, from, to);
+  }
+
+  async #hop(standstill: Standstill): Promise<void> {
     const { members } = this.#ring;
-    const flightsOf = ({ from, to, messages }: HeldPacket) =>
-      messages.flatMap(({ exchange, message: { kind, hint_for: hintFor } }) => {
-        const isLost = !running.includes(to) || isBlocked(members, from, to);
-        return this.#exchanges.has(exchange) ? { from, to, kind, hintFor, isLost } : [];
-      });
+    const { waiting } = standstill;
+    const flightsOf = (packet: HeldPacket) => {
+      const route = { from: packet.from, to: packet.to, isLost: this.#isLost(packet, standstill) };
+      return packet.messages
+        .filter(({ exchange }) => this.#exchanges.has(exchange))
+        .map(({ message }) => ({ ...route, kind: message.kind, hintFor: message.hint_for }));
+    };
     const flights = waiting.flatMap(flightsOf);
     this.#copiesBefore = new Map(members.map((it) => [it.id, it.observed?.key?.copies ?? []]));
     await this.#hold.release(waiting);
@@ -267,7 +273,10 @@ export class HeldRequest {
     else await this.end();
   }
 
-  /** Waits for a standstill at which only packets about the key are left. Others pass undrawn. */
+  /**
+   * Waits for a standstill at which only packets about the key are left. Others pass undrawn, and
+   * so does a handoff that cannot arrive, by which a fallback node merely probes the hint's owner.
+   */
   async #standstill(): Promise<Standstill | undefined> {
     for (;;) {
       const standstill = await this.#hold.standstill();
@@ -275,9 +284,12 @@ export class HeldRequest {
       for (const { exchange, message } of standstill.waiting.flatMap(({ messages }) => messages)) {
         if (message.key === this.key) this.#exchanges.add(exchange);
       }
-      const others = standstill.waiting.filter(({ messages }) =>
-        messages.every(({ exchange }) => !this.#exchanges.has(exchange)),
-      );
+      const isDrawn = (packet: HeldPacket) =>
+        packet.messages.some(({ exchange }) => {
+          const isProbe = exchange.startsWith('handoff') && this.#isLost(packet, standstill);
+          return this.#exchanges.has(exchange) && !isProbe;
+        });
+      const others = standstill.waiting.filter((packet) => !isDrawn(packet));
       if (others.length === 0) return standstill;
       await this.#hold.release(others);
     }

@@ -42,18 +42,14 @@ const STANDSTILL_MS = 20_000;
 export const sleep = (ms: number): Promise<void> =>
   new Promise((resolve) => setTimeout(resolve, ms));
 
-/** Whether every running member is a worker of this tab, and all of them have found each other. */
+/** Whether every running member is a worker of this tab. */
 export function canHold({ reports, local, members }: HoldableRing): boolean {
   if (!reports || !local || reports.isRemote) return false;
-  const running = members.filter(({ state }) => state === 'up');
-  const isReady = ({ id, isLocal, observed }: Member) =>
-    isLocal &&
-    running.every((other) => other.id === id || observed?.report?.links.includes(other.id));
   const isDown = ({ state, isLocal, observed }: Member) =>
     state === 'killed' || (!isLocal && observed?.isSilent);
   return (
-    running.length > 0 &&
-    members.every((member) => (member.state === 'up' ? isReady(member) : isDown(member))) &&
+    members.some(({ state }) => state === 'up') &&
+    members.every((member) => (member.state === 'up' ? member.isLocal : isDown(member))) &&
     local.names.every((name) => members.some((member) => member.name === name))
   );
 }
