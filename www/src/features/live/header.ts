@@ -58,8 +58,9 @@ export class LiveHeader {
       : html`<span class="nrw" title=${settingsText(settings)}>${text}</span>`;
   }
 
-  #note(screen: ScreenName): string {
-    const { ownName, local, members } = this.options.ring;
+  #note(screen: ScreenName): TemplateResult | string {
+    const { ownName, local, members, holding } = this.options.ring;
+    if (holding?.op) return html`<b>Real nodes, held between messages</b>`;
     if (screen === 'stress')
       return 'Five clients and five fresh nodes. Your own ring is not touched.';
     if (screen === 'shop') return members.length > 0 ? count(members.length, 'real node') : '';
