@@ -73,6 +73,13 @@ export class Live {
     return this.page.evaluate("document.querySelector('dynamo-playground').playground.state()");
   }
 
+  /** Runs a script's command. */
+  command(command: object): Promise<string> {
+    return this.page.evaluate(
+      `document.querySelector('dynamo-playground').playground.command(${JSON.stringify(command)})`,
+    );
+  }
+
   /** Reads the labels of the running nodes. Long values are compared by their beginning. */
   async drawn(): Promise<Copies> {
     const labels = await this.page

@@ -1,0 +1,169 @@
+/** A visitor holds real workers in the middle of a request, with real input and animations on. */
+
+import { expect, test } from '@playwright/test';
+import type { Playground } from '../../../www/src/shell/public';
+import { expectLegible } from '../support/drawing';
+import { heldNote, pauseAfter } from '../support/held';
+import { CART, Live, SLOW } from '../support/live';
+import { LiveShop } from '../support/live-shop';
+import { Tab } from '../support/tab';
+
+const ALL_MILK = { A: 'milk', B: 'milk', C: 'milk' };
+
+const PAUSE_MS = 90_000;
+
+const suspects = async (live: Live) =>
+  Object.values((await live.state()).nodes).flatMap((node) => node.suspects);
+
+/** Runs in the page. Resolves once so many workers store the key. */
+async function storedOn(element: Element, [key, count]: readonly [string, number]): Promise<void> {
+  const { playground } = element as unknown as { playground: Playground };
+  for (;;) {
+    const { nodes } = await playground.state();
+    if (Object.values(nodes).filter(({ keys }) => keys[key]?.length).length >= count) return;
+  }
+}
+
+/** Opens the coordinator's menu while its messages are drawn. Their answers leave two seconds later. */
+async function openMenuInFlight(live: Live, coordinator: string): Promise<void> {
+  const { page } = live;
+  await live.node(coordinator).locator('.disc').hover();
+  await page.locator('dynamo-playground').evaluate(storedOn, [CART, 3] as const);
+  await page.mouse.down();
+  await page.mouse.up();
+  await expect(page.locator('.node-menu')).toBeVisible();
+}
+
+test('a coordinator that is killed in the middle of a write leaves a timeout, and two copies', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  const live = await Live.open(page);
+  await live.press('Add milk');
+  await openMenuInFlight(live, 'A');
+  await page.waitForTimeout(5_000);
+  await expect(heldNote(page)).toBeVisible();
+  await expect(live.main).toHaveText('Pause');
+  await expectLegible(page, 'held-menu');
+  await expect(live.label('Ann')).toHaveAccessibleName(/Saving…/);
+  await page.getByRole('button', { name: 'Kill A' }).click();
+  await expect(live.caption).toContainText('Skipping', SLOW);
+
+  await expect(live.caption).toContainText(/Ann’s write timed out\. Yet A, B and C store it/, SLOW);
+  await expect(live.caption).toBeInViewport({ ratio: 0.99 });
+  await expect(live.label('Ann')).toHaveAccessibleName(/Timed out/);
+  expect(await live.stored(CART)).toEqual({ B: 'milk', C: 'milk' });
+  await expectLegible(page, 'held-timeout');
+  await live.press('Read the cart');
+  await expect(live.label('Ann')).toHaveAccessibleName(/milk.*✓ Read$/, SLOW);
+});
+
+test('Space pauses a request, and a clicker continues it', async ({ page }) => {
+  const live = await Live.open(page);
+  await live.press('Add milk');
+  await page.keyboard.press('Space');
+  await expect(live.main).toHaveText('Continue');
+  await live.expectCopies({ A: 'milk' });
+  await expectLegible(page, 'held-paused');
+  await page.keyboard.press('PageDown');
+  await expect(live.main).toHaveText('Kill C', SLOW);
+});
+
+test('a write that is paused for 90 seconds at any hop is saved, and nobody is suspected', async ({
+  browser,
+}) => {
+  const pauseAt = async (hops: number) => {
+    const context = await browser.newContext();
+    const live = await Live.open(await context.newPage());
+    await pauseAfter(live, 'Add milk', hops);
+    await live.page.waitForTimeout(PAUSE_MS);
+    await live.press('Continue');
+    await expect(live.main).toHaveText('Kill C', SLOW);
+    await expect(live.label('Ann')).toHaveAccessibleName(/✓ Saved$/);
+    await live.expectCopies(ALL_MILK);
+    expect(await suspects(live)).toEqual([]);
+    await context.close();
+  };
+  await Promise.all([0, 1, 2].map(pauseAt));
+});
+
+test('a node that restarts during a hold takes part in the write, and in gossip', async ({
+  page,
+}) => {
+  const live = await Live.open(page);
+  await pauseAfter(live, 'Add milk', 0);
+  await live.choose('E', 'Kill E');
+  await expect(live.main).toHaveText('Pause', SLOW);
+  await live.main.click();
+  await live.choose('E', 'Restart E');
+  await expect(live.node('E')).toHaveAccessibleName(/^Node E, up/, SLOW);
+  await expect(heldNote(page)).toBeVisible();
+  await expect(heldNote(page)).toHaveCount(0, SLOW);
+  await live.expectCopies(ALL_MILK);
+  await live.choose('E', 'Follow its gossip');
+  await expect(page.getByTestId('count')).toHaveText(/^5 of 5 /, SLOW);
+});
+
+const ENDINGS: Record<string, (live: Live) => Promise<unknown>> = {
+  'a script’s command': (live) => live.command({ reconnect: {} }),
+  'hiding the page': ({ page }) =>
+    page.evaluate(() => {
+      // A headless browser hides no page.
+      Object.defineProperty(document, 'hidden', { value: true, configurable: true });
+      document.dispatchEvent(new Event('visibilitychange'));
+      Reflect.deleteProperty(document, 'hidden');
+    }),
+  'following gossip': async ({ page }) => {
+    await page.getByRole('button', { name: 'Follow gossip' }).click();
+    await expect(page.locator('.spread-toggle')).toBeVisible(SLOW);
+    await page.goBack();
+  },
+  'a second tab': async ({ page }) => Live.open(await page.context().newPage()),
+  'a reload': async ({ page, main }) => {
+    await page.reload();
+    await expect(main).not.toHaveText('Running…', SLOW);
+  },
+};
+
+for (const [ending, end] of Object.entries(ENDINGS)) {
+  test(`${ending} ends a hold, and every acknowledged write reads back`, async ({ page }) => {
+    const live = await Live.open(page);
+    const ledger: Record<string, string> = { [CART]: 'milk' };
+    const put = async (key: string, value: string) => {
+      const id = await live.command({ put: { key, value } });
+      await expect.poll(async () => (await live.state()).ops[id]?.outcome, SLOW).toBe('ok');
+      ledger[key] = value;
+    };
+    await put('before', 'jam');
+    await live.press('Show Ann’s cart');
+    await pauseAfter(live, 'Add milk', 1);
+    await end(live);
+    await expect(live.main).toHaveText(/Kill C|Read the cart/, SLOW);
+    await expect(heldNote(page)).toHaveCount(0);
+
+    await put('after', 'figs');
+    for (const [key, value] of Object.entries(ledger)) {
+      expect(await new Tab(page).read(key)).toEqual({ outcome: 'ok', values: [value] });
+    }
+  });
+}
+
+test('the shop’s recorded write leads to a live one, and Back returns to the shoppers', async ({
+  page,
+}) => {
+  const shop = await LiveShop.open(page);
+  await page.getByRole('button', { name: 'Follow one write' }).click();
+  await page.getByRole('button', { name: 'Try a live write' }).click();
+  const live = new Live(page);
+  await expect(live.main).toBeFocused();
+  await expect(live.caption).toContainText('contacts the replicas', SLOW);
+  const coordinator = (await live.caption.innerText()).charAt(0);
+  await openMenuInFlight(live, coordinator);
+  await expect(live.nodes).toHaveCount(12);
+  await page.getByRole('button', { name: `Kill ${coordinator}` }).click();
+  await expect(live.caption).toContainText(`${coordinator} went down before it answered`, SLOW);
+  await expectLegible(page, 'held-shop');
+  await page.goBack();
+  await expect(shop.caption).toContainText(`${coordinator} is down.`, SLOW);
+  await expect.poll(() => shop.acknowledged(), SLOW).toBeGreaterThan(10);
+});
