@@ -10,6 +10,7 @@ import type { LiveRing } from '../../live/ring';
 import type { Situation } from '../../state/situation';
 import type { Offer, PanelContent } from '../../ui/health-panel';
 import { incidentSteps } from '../../ui/incident-steps';
+import { hasManual } from '../../ui/manual';
 import { type Examples, outcomesPanel } from '../../ui/outcomes-panel';
 import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/outcomes-words';
 import { countdowns } from './countdowns';
@@ -74,7 +75,7 @@ export function activity(ring: LiveRing, commands: Commands): TemplateResult {
   // A visitor who has come from her cart finds the way back.
   const back = html`<button class="btn" @click=${showCart}>Show Ann’s cart</button>`;
   return html`${problems(ring, commands)} ${countdowns(ring, commands)}
-    ${transportTable(ring.transports.rates())} ${ring.visit.isShop ? nothing : back}`;
+    ${transportTable(ring.transports.rates(), hasManual(ring.ui))} ${ring.visit.isShop ? nothing : back}`;
 }
 
 export function shoppersButton(ring: LiveRing): TemplateResult {

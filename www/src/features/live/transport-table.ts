@@ -4,10 +4,21 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { SentCounts } from '../../../shared/links/traffic';
 import { type Rates, TRANSPORT_NAMES } from '../../live/observing/transports';
 import { count, figure } from '../../state/text';
+import { MANUAL, manualLink } from '../../ui/manual';
 
-export function transportTable({ uncounted, ...rates }: Rates): TemplateResult {
+const EDGE_RECIPE = `${MANUAL}live-ring.html#stop-the-edge-server`;
+
+/** If the page `hasManual`, an idle WebSocket leads to the recipe for a ring that uses it. */
+export function transportTable({ uncounted, ...rates }: Rates, hasManual = false): TemplateResult {
+  const name = (kind: keyof SentCounts) =>
+    kind === 'socket' && hasManual && Math.round(rates.socket) === 0
+      ? manualLink(
+          EDGE_RECIPE,
+          html`${TRANSPORT_NAMES.socket}<span class="unseen" translate="yes">: run nodes on an edge server</span>`,
+        )
+      : TRANSPORT_NAMES[kind];
   const row = (kind: keyof SentCounts) =>
-    html`<div data-transport=${kind}><dt translate="no">${TRANSPORT_NAMES[kind]}</dt>
+    html`<div data-transport=${kind}><dt translate="no">${name(kind)}</dt>
       <dd translate="no">${figure(Math.round(rates[kind]))}</dd></div>`;
   const note = html`<p>This omits ${count(uncounted, 'node')} of an older release.</p>`;
   return html`<div class="transports"><h2>Messages a second</h2>
