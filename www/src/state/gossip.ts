@@ -24,6 +24,8 @@ export interface GossipNode {
   name: string;
   zone: string;
   tint: number;
+  /** On a ring with both transports, the nodes that share a BroadcastChannel have the same. */
+  channel?: number;
   hasLeft?: boolean;
   /** Whether it runs a release that records no gossip. */
   isOlder?: boolean;

@@ -57,17 +57,20 @@ export function layOut(box: Box, frame: Frame, indexOf: (name: string) => number
   const orbit = Math.max(30, textPx ? orbitWith(textPx) : side / 2 - discAt(side / 2) - GAP_PX - 3);
   const [disc, indices] = [discAt(orbit), new Map<number, number>()];
   const [turns, tints]: [number[], number[]] = [[], []];
+  const channels: number[] = [];
   let spare = Math.max(length, ...frame.nodes.map(({ name }) => indexOf(name)));
-  for (const [place, { id, name, tint }] of frame.nodes.entries()) {
+  for (const [place, { id, name, tint, channel }] of frame.nodes.entries()) {
     const index = indexOf(name) < 0 ? ++spare : indexOf(name);
     indices.set(id, index);
     [turns[index], tints[index]] = [place / length, tint];
+    if (channel !== undefined) channels[index] = channel;
   }
   const placed = {
     orbit,
     disc,
     turns,
     tints,
+    channels,
     rows: 1,
     dots: disc < DISC_MIN_PX,
     k: Math.max(0.9, disc / 18),

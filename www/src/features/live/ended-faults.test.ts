@@ -1,6 +1,6 @@
 import { expect, test, vi } from 'vitest';
 import type { Member } from '../../live/observing/members';
-import { endedFaults, storeEndedFaults } from './ended-faults';
+import { endedFaults, storeEndedFaults, withoutLastingPartition } from './ended-faults';
 
 const items = new Map<string, string>();
 vi.stubGlobal('sessionStorage', { getItem: items.get.bind(items), setItem: items.set.bind(items) });
@@ -48,3 +48,18 @@ test.each([
     ]);
   },
 );
+
+test.each([
+  ['', ''],
+  ['A', 'the outage of A.'],
+])('with "%s" killed, a partition that is back is not said to have ended', (killed, ended) => {
+  const ring = (observed?: object) =>
+    [...'ABC'].map((name, id) => {
+      const state = killed.includes(name) ? 'killed' : 'up';
+      return { id, name, state, isLocal: true, observed } as Member;
+    });
+  storeEndedFaults('shop', ring(CUT));
+  const notice = endedFaults('shop');
+  expect(withoutLastingPartition(notice, ring())).toBe(notice);
+  expect(withoutLastingPartition(notice, ring(CUT)).replace(/^This.* ended /, '')).toBe(ended);
+});

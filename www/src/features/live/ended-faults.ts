@@ -6,17 +6,20 @@ import { groupOf } from '../../ui/node-groups';
 
 const keyOf = (ring: string): string => `dynamo.ended.${ring}`;
 
+const PARTITION = 'the network partition';
+const ENDED = 'That ended';
+
 function noticeOf(members: readonly Member[]): string {
   const killed = members.flatMap((it) => (it.isLocal && it.state === 'killed' ? it.name : []));
   // A node elsewhere remembers the partition.
   const isHealed = partitionOf(members) && members.every(({ isLocal }) => isLocal);
   const faults = [
     ...(killed.length > 0 ? [`the outage of ${groupOf(killed)}`] : []),
-    ...(isHealed ? ['the network partition'] : []),
+    ...(isHealed ? [PARTITION] : []),
   ].join(', and ');
   return (
     faults &&
-    `This tab’s nodes stopped when you left the page, and have restarted. That ended ${faults}.`
+    `This tab’s nodes stopped when you left the page, and have restarted. ${ENDED} ${faults}.`
   );
 }
 
@@ -35,6 +38,15 @@ export function endedFaults(ring: string): string {
   } catch {
     return '';
   }
+}
+
+/**
+ * Returns the page's notice without the claim that a partition has ended, if there is one now.
+ * Another page that watches the ring remembers a partition, and imposes it on restarted nodes.
+ */
+export function withoutLastingPartition(notice: string, members: readonly Member[]): string {
+  if (!notice.includes(ENDED) || !partitionOf(members)) return notice;
+  return notice.endsWith(`${ENDED} ${PARTITION}.`) ? '' : notice.replace(`, and ${PARTITION}`, '');
 }
 
 let hasCheckedDiscard = false;

@@ -1,14 +1,19 @@
 /** The live ring's figure, in which a key's mark selects the key whose copies are shown. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { channelsOf } from '../../live/observing/transports';
 import type { LiveRing } from '../../live/ring';
+import { reused } from '../../state/same';
 import { RingFigure } from '../../ui/ring/figure';
 import type { Point } from '../../ui/ring/geometry';
 import type { OpenCount } from '../../ui/ring/side-panels';
+import type { LiveGeometry } from '../../ui/ring/sockets';
 import type { NodeAction } from '../../ui/view';
 import { HELD_NOTE } from './hold-controls';
 
 export class LiveFigure extends RingFigure {
+  #withChannels: LiveGeometry | undefined;
+
   constructor(
     private readonly ring: LiveRing,
     host: HTMLElement,
@@ -20,6 +25,14 @@ export class LiveFigure extends RingFigure {
 
   protected override get isOverview(): boolean {
     return this.ring.isShop;
+  }
+
+  protected override geometry(): LiveGeometry {
+    const { follower, members } = this.ring;
+    const channels = channelsOf(follower.step?.members ?? members);
+    if (!channels) return super.geometry();
+    this.#withChannels = reused(this.#withChannels, { ...super.geometry(), channels });
+    return this.#withChannels;
   }
 
   protected override layers(): TemplateResult {

@@ -2,6 +2,7 @@
 
 import { GossipRecording } from '../../live/observing/gossip-recording';
 import { partitionOf } from '../../live/observing/members';
+import { channelsOf } from '../../live/observing/transports';
 import type { LiveRing } from '../../live/ring';
 import {
   areSameFaults,
@@ -39,11 +40,13 @@ export class LiveGossip implements GossipRing {
     const { members, run, isSettled } = this.live;
     const [before, tints, at_ms] = [this.#members, tintsOf(run.snap), this.now()];
     const turns = run.snap && turnsOf(run.snap.ring, Infinity);
+    const channels = channelsOf(members);
     this.#members = members.map(({ id, name, zone }, i) => ({
       id,
       name,
       zone,
       tint: tints?.[i] ?? i,
+      channel: channels?.[i],
       turn: turns?.[i] ?? i / members.length,
     }));
     const isIn = (nodes: GossipNode[], { id }: GossipNode) => nodes.some((it) => it.id === id);

@@ -32,6 +32,30 @@ export function transportsOf(members: readonly Member[]): string {
     .join(' and ');
 }
 
+/** The number of this browser's BroadcastChannel. Node ids, which number the others, are not negative. */
+const OWN_CHANNEL = -1;
+
+function channelOf({ id, host, isLocal, absence, observed }: Member): number {
+  if (isLocal || absence || host === 'other tab') return OWN_CHANNEL;
+  const { report } = observed ?? {};
+  const peers = report?.links.filter((to) => transportTo(report, to) === TRANSPORT_NAMES.channel);
+  return Math.min(id, ...(peers ?? []));
+}
+
+/**
+ * Returns a number for each member, which two members share if a BroadcastChannel connects them.
+ * Returns nothing unless the ring has both transports.
+ */
+export function channelsOf(members: readonly Member[]): number[] | undefined {
+  const channels = members.map(channelOf);
+  const { size } = new Set(channels);
+  // The transport of a worker that has stopped reporting is unknown, and proves no socket.
+  const hasSocket = members.some(({ host, observed }) =>
+    host ? !host.endsWith(' tab') : (observed?.runtime ?? 'worker') !== 'worker',
+  );
+  return hasSocket && size > 1 && size < members.length ? channels : undefined;
+}
+
 type Reading = Pick<Report, 'sent' | 'incarnation'> & { at: number };
 
 export class Transports {

@@ -1,6 +1,6 @@
 /** Draws a request's path and its quorum. */
 
-import { type SVGTemplateResult, svg } from 'lit';
+import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { discPath, tintOf } from '../tint';
 import {
   type Curve,
@@ -15,6 +15,7 @@ import {
   split,
 } from './geometry';
 import { nearestIn } from './placement';
+import { isOverSocket } from './sockets';
 import type { Box } from './words';
 
 const TIP = 'M2 0L-9 -5V5Z';
@@ -25,10 +26,18 @@ const TIPS: Record<string, string> = {
   'to-client': 'M-8 -5L0 0L-8 5',
 };
 
-export function drawArrow({ a, c, b }: Curve, look: string, scale: number): SVGTemplateResult {
+/** The shaft of a WebSocket's arrow is a double line, which ends at the tip's base. */
+export function drawArrow(
+  { a, c, b }: Curve,
+  look: string,
+  scale: number,
+  isSocket = false,
+): SVGTemplateResult {
+  const shaft = `M${pt(a)}Q${pt(c)} ${pt(isSocket ? towards(b, c, 8 * scale) : b)}`;
   // A cross stays upright, or it could look like a plus.
   const degrees = look === 'blocked' ? 0 : (Math.atan2(b.y - c.y, b.x - c.x) * 180) / Math.PI;
-  return svg`<g class="arrow ${look}"><path class="shaft" d="M${pt(a)}Q${pt(c)} ${pt(b)}" />
+  return svg`<g class="arrow ${look}${isSocket ? ' socket' : ''}"><path class="shaft" d=${shaft} />
+    ${isSocket ? svg`<path class="shaft core" d=${shaft} />` : nothing}
     <path class="tip" d=${TIPS[look] ?? TIP}
       transform="translate(${pt(b)}) rotate(${degrees}) scale(${scale})" /></g>`;
 }
@@ -40,7 +49,7 @@ function towards(from: Point, to: Point, distance: number): Point {
 
 /** An arrow between two nodes. It bends away from both the ring and the text in the centre. */
 export const drawEdge = (g: Geometry, from: number, to: number, look: string): SVGTemplateResult =>
-  drawArrow(edgeCurve(g, from, to), look, g.dots ? 0.55 : g.k);
+  drawArrow(edgeCurve(g, from, to), look, g.dots ? 0.55 : g.k, isOverSocket(g, from, to));
 
 /** No arrow crosses the wall between two rings: it stays on the ring of its sender. */
 export function edgeCurve(g: Geometry, from: number, to: number): Curve {

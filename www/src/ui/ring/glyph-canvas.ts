@@ -91,9 +91,14 @@ export class GlyphPainter {
     this.#c.clearRect(left, top, right - left, bottom - top);
   }
 
-  /** What a message has behind it, in its family's stroke. */
-  trail(a: Point, control: Point, b: Point, family: Family, k: number): void {
-    this.#curves([{ a, c: control, b }], family, this.#wide(family, k));
+  /** What a message has behind it, in its family's stroke. Over a WebSocket, it is a double line. */
+  trail(a: Point, control: Point, b: Point, family: Family, k: number, isSocket = false): void {
+    const curves = [{ a, c: control, b }];
+    this.#curves(curves, family, isSocket ? 6.5 : this.#wide(family, k));
+    if (!isSocket) return;
+    this.#c.globalCompositeOperation = 'destination-out';
+    this.#curves(curves, family, 2.5);
+    this.#c.globalCompositeOperation = 'source-over';
   }
 
   #wide(family: Family, k: number): number {

@@ -11,6 +11,7 @@ import { type Curve, flight, type Geometry, hasWords, nodeAt, split } from './ge
 import { type Context, GlyphPainter } from './glyph-canvas';
 import type { Palette } from './palette';
 import { opName, type Scene } from './scene';
+import { isOverSocket } from './sockets';
 import { type Box, spotOf, tagSpot } from './words';
 
 const ECHO_MS = 900;
@@ -227,8 +228,9 @@ export class Messages {
     const curve = flight(g, frame.from(i), frame.to(i), frame.id(i));
     const u = this.#part(i, reduced);
     const { l, at, r } = split(curve, u);
-    this.#painter.trail(curve.a, l, at, glyphOf(frame.kind(i)).family, g.k);
-    this.#painter.ahead(at, r, curve.b, glyphOf(frame.kind(i)).family);
+    const { family } = glyphOf(frame.kind(i));
+    this.#painter.trail(curve.a, l, at, family, g.k, isOverSocket(g, frame.from(i), frame.to(i)));
+    this.#painter.ahead(at, r, curve.b, family);
   }
 
   /** The last bit of each way, a stroke for each family. */
@@ -332,7 +334,8 @@ export class Messages {
     const curve = flight(g, frame.lostFrom(i), frame.lostTo(i), frame.lostId(i));
     const { l, at, angle } = split(curve, frame.lostPart(i));
     const glyph = glyphOf(frame.lostKind(i));
-    this.#painter.trail(curve.a, l, at, glyph.family, g.k);
+    const isSocket = isOverSocket(g, frame.lostFrom(i), frame.lostTo(i));
+    this.#painter.trail(curve.a, l, at, glyph.family, g.k, isSocket);
     this.#painter.glyph(glyph, at, angle, 1.05 * g.k, '');
     if (frame.lostId(i) === this.#scene.chosen) this.#painter.chosen(at, 25 * g.k);
   }
@@ -342,7 +345,9 @@ export class Messages {
     const curve = flight(g, frame.lostFrom(i), frame.lostTo(i), frame.lostId(i));
     const part = Math.max(0.06, Math.min(1, frame.lostFraction(i)));
     const { l, at } = split(curve, Math.min(part, 1 - 14 / g.s));
-    if (hasTrail) this.#painter.trail(curve.a, l, at, glyphOf(frame.lostKind(i)).family, g.k);
+    const { family } = glyphOf(frame.lostKind(i));
+    const isSocket = isOverSocket(g, frame.lostFrom(i), frame.lostTo(i));
+    if (hasTrail) this.#painter.trail(curve.a, l, at, family, g.k, isSocket);
     this.#painter.cross(at, g.k);
     if (frame.lostId(i) === this.#scene.chosen) this.#painter.chosen(at, 18 * g.k);
   }

@@ -11,6 +11,7 @@ import { arc, type Curve, type Geometry, nodeAt, type Point, pt, split } from '.
 import { drawPlate, type HintCount } from './hint-counts';
 import { outlineOf } from './nodes';
 import { covers, type Obstacles, route } from './routes';
+import { isOverSocket } from './sockets';
 
 const LOOKS: Record<RecoveryWork, { mark: Mark; arrow: string }> = {
   handoff: { mark: 'hint', arrow: 'hinted' },
@@ -100,15 +101,17 @@ export class Flights {
       flight,
       curve: this.#curveOf(g, flight, { ...obstacles, centre }),
     }));
-    const arrows = new Map(routed.map(({ curve, flight }) => [curve, LOOKS[flight.work].arrow]));
+    const arrows = new Map(routed.map(({ curve, flight }) => [curve, flight]));
     const cargo = (now === undefined ? [] : merged(routed, now, size * 1.8)).map((one) => {
       const { flight } = one;
       this.#drawn.push({ ...one, centre });
       return svg`<g class="flight" data-work=${flight.work} data-records=${flight.count}
         transform=${placeOf(one, now ?? 0, centre)}>${guard([g, flight.work, flight.count], () => drawCargo(g, flight))}</g>`;
     });
-    const drawn = hasArrows(flights) ? [...arrows] : [];
-    return svg`<g class="flights" aria-hidden="true">${drawn.map(([curve, look]) => drawArrow(curve, look, g.k))}${cargo}</g>`;
+    const drawn = (hasArrows(flights) ? [...arrows] : []).map(([curve, { work, from, to }]) =>
+      drawArrow(curve, LOOKS[work].arrow, g.k, isOverSocket(g, from, to)),
+    );
+    return svg`<g class="flights" aria-hidden="true">${drawn}${cargo}</g>`;
   }
 
   move(root: Element, now: number): void {

@@ -7,6 +7,7 @@ import { markOfOutcome } from '../outcome-marks';
 import { drawArrow } from './activity';
 import { type Curve, type Geometry, nodeAt, nodeTurn, polar } from './geometry';
 import { type Obstacles, route } from './routes';
+import { isOverSocket } from './sockets';
 
 /** A dash and its gap. */
 const DASH_PX = 14;
@@ -57,7 +58,8 @@ export function drawFollowed(
 ): SVGTemplateResult {
   const arrows = legsOf(request).map(({ to, look }) => {
     const curve = route(g, obstacles, request.node, { node: to, isHint: look === 'hinted' });
-    return svg`<g .style=${growth(curve, look)}>${drawArrow(curve, look, g.k * 1.1)}</g>`;
+    const arrow = drawArrow(curve, look, g.k * 1.1, isOverSocket(g, request.node, to));
+    return svg`<g .style=${growth(curve, look)}>${arrow}</g>`;
   });
   return svg`<g class="followed" aria-hidden="true">${arrows}${drawOutcome(g, request)}</g>`;
 }
