@@ -9,7 +9,6 @@ import type { Point } from '../../ui/ring/geometry';
 import type { OpenCount } from '../../ui/ring/side-panels';
 import type { LiveGeometry } from '../../ui/ring/sockets';
 import type { NodeAction } from '../../ui/view';
-import { HELD_NOTE } from './hold-controls';
 
 export class LiveFigure extends RingFigure {
   #withChannels: LiveGeometry | undefined;
@@ -37,8 +36,8 @@ export class LiveFigure extends RingFigure {
 
   protected override layers(): TemplateResult {
     const { stage, holding } = this.ring;
-    const note = holding?.op ? HELD_NOTE : stage.isReplaying && 'A recording';
-    return html`${super.layers()} ${note ? html`<p class="playback-note">${note}</p>` : nothing}`;
+    const note = html`<p class="playback-note">A recording</p>`;
+    return html`${super.layers()} ${stage.isReplaying && !holding?.op ? note : nothing}`;
   }
 
   protected override showKey(key: string): void {

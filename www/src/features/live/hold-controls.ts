@@ -6,8 +6,6 @@ import type { Clicker, KeyPress } from '../../state/keys';
 import { duration } from '../../state/text';
 import { mainButton } from '../../ui/main-button';
 
-export const HELD_NOTE = 'Real nodes, held between messages';
-
 export class HoldControls {
   constructor(private readonly ring: LiveRing) {
     document.addEventListener('visibilitychange', this.#onVisibility);
