@@ -4,7 +4,8 @@
  */
 
 const PAUSE = '[data-pause]';
-const STARTERS = ':is(.lesson, .narration, .node-menu) button';
+/** Skip runs a task's solution unseen, which is no animation to pause. */
+const STARTERS = ':is(.lesson, .narration, .node-menu) button:not(.skip)';
 
 export class PauseFocus {
   /** The button of the latest click, until its animation begins or the user does something else. */
