@@ -108,6 +108,8 @@ export const TIERS = {
       spec('learn/first-frame', 'chosen while'),
       spec('learn/learn', 'seven clicks lead to lesson 1 at 390'),
       spec('learn/what-if', 'a menu holds the write'),
+      spec('learn/what-if', 'last screen kills A'),
+      spec('lessons/class', 'without its ballot'),
       spec('lessons/class', 'a phone votes'),
       spec('lessons/class', 'follows a figure'),
       spec('lessons/class-demonstration', 'a clicker puts'),

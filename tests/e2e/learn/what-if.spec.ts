@@ -219,6 +219,19 @@ test('a lesson’s ring invites a what-if until the visitor has tried one', asyn
   await expect(invitation).toBeHidden();
 });
 
+test('the invitation stays one line beside a run’s settings', async ({ page }) => {
+  await page.setViewportSize({ width: 360, height: 640 });
+  await page.goto('/?lesson=5&step=6');
+  const ring = new Playground(page);
+  await expect(ring.button(/Not sure/)).toHaveAttribute('aria-disabled', 'false', SLOW);
+  const heightInEm = (text: Element): number =>
+    text.clientHeight / Number.parseFloat(getComputedStyle(text).fontSize);
+  const invitation = page.locator('.invitation');
+  await expect(page.locator('.lesson-time')).toContainText('strict quorum');
+  await expect(invitation).toBeVisible();
+  expect(await invitation.evaluate(heightInEm)).toBeLessThan(2);
+});
+
 test('the first minute’s last screen kills A during a write', async ({ page }) => {
   await page.setViewportSize({ width: 360, height: 640 });
   await page.goto('/');
@@ -227,6 +240,11 @@ test('the first minute’s last screen kills A during a write', async ({ page })
     await ring.button(name).click();
   const invitation = ring.button('What if A dies during a write?');
   await expect(invitation).toBeInViewport({ ratio: 0.99, ...SLOW });
+  for (const size of [{ width: 667, height: 375 }, ...LOW_PHONES]) {
+    await page.setViewportSize(size);
+    await expectReadable(page.getByTestId('caption'));
+    for (const way of await page.locator('.paths > *').all()) await expectReadable(way);
+  }
   await duringWrite(invitation, 5, 'Space');
   await expect(ring.node('A')).toHaveAccessibleName(/, up,/);
   await ring.button('Continue').click();
