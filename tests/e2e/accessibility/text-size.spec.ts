@@ -52,6 +52,7 @@ test('an embedded element ignores the root font size of its host @emulated', asy
     <dynamo-playground layout="explore" scenario="story" view="versions"></dynamo-playground>`;
   await page.route('**/host', (route) => route.fulfill({ contentType: 'text/html', body }));
   await page.goto('/host');
+  await expect(page.locator('.app')).toHaveAttribute('aria-busy', 'false');
   expect(await sizeOf(page.locator('.app'))).toBe(14);
   await setDefaultFontSize(page, 24);
   await expect.poll(() => sizeOf(page.locator('.app'))).toBe(21);
