@@ -124,9 +124,9 @@ export class Live {
     const victim = (await this.main.innerText()).replace('Kill ', '');
     const [first = '', second = ''] = replicas.filter((name) => name !== victim);
     await this.expectCopies({ [first]: 'milk', [second]: 'milk', [victim]: 'milk' });
-    // Workers are held, so only a ring with a server measures a latency.
-    const servers = this.page.locator('.hosts li', { hasText: /Durable Object|Node process/ });
-    const saved = (await servers.count()) > 0 ? /milk; ✓ Saved in [\d.]+ m?s/ : /milk; ✓ Saved$/;
+    // The page's own ring is held, so only a linked one measures a latency.
+    const isLinked = this.page.url().includes('#ring=');
+    const saved = isLinked ? /milk; ✓ Saved in [\d.]+ m?s/ : /milk; ✓ Saved$/;
     await expect(this.label('Ann')).toHaveAccessibleName(saved);
     // On a busy machine a replica responds late, and the handoff of its hint replaces the quorum.
     const quorum = this.page.getByRole('img', { name: 'W = 2: 2 of 2 replies' });
