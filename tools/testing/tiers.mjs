@@ -130,6 +130,7 @@ export const TIERS = {
       spec('real-rings/live-edge', 'a forgotten page'),
       spec('real-rings/live-frame'),
       spec('real-rings/live-hold', 'a coordinator that is killed'),
+      spec('real-rings/live-recording', 'on workerd and workers'),
       spec('real-rings/live-shop', 'the shop goes on'),
       spec('real-rings/stress', 'leaving in the middle of a run'),
       spec('real-rings/tabs-kept'),
