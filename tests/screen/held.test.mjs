@@ -133,13 +133,18 @@ test('a node that restarts during a hold starts held, and gossip is dated rightl
 
 const ENDINGS = {
   'leaving Ann’s cart': (one) => one.run('leave', () => one.ring.follow({ kind: 'shop' })),
-  'two minutes without a press': async ({ world, ring }) => {
+  'two minutes without a press': async (one) => {
+    const { world, ring } = one;
+    await world.scheduler.pass(5_000);
+    // A press starts the two minutes again.
+    await one.run('pause', () => ring.held.setPaused(true));
     await world.scheduler.pass(UNATTENDED_MS - 1_000);
     expect(ring.held.isOver).toBe(false);
     await world.scheduler.pass(1_000);
     expect(ring.ui.notice).toMatch(/^Nothing was pressed for two minutes/);
   },
   'the form': (one) => one.run('form', () => one.form.send('put', 'other', 'tea')),
+  'the form, for the same key': (one) => one.run('form', () => one.form.send('get', CART, '')),
   'a new node': (one) => one.run('add', () => one.commands.addNode()),
   'a node from elsewhere': async ({ world, ring }) => {
     void world.addWorker({ config: world.config });
@@ -197,6 +202,15 @@ test('a ring that another page watches is not held', () =>
     await one.press();
     expect([one.ring.held.op, one.ring.ui.notice, stopped(one)]).toEqual([undefined, '', []]);
     expect(one.ring.client.requests[0].outcome).toBe('ok');
+  }));
+
+test('a tab’s own ring is not held once a node from elsewhere has joined it', () =>
+  withCart(async (one) => {
+    const { ring, world } = one;
+    void world.addWorker({ config: world.config });
+    expect(await world.scheduler.until(() => ring.member('G')?.state === 'up', 30_000)).toBe(true);
+    await one.press();
+    expect([ring.held?.key, ring.client.requests[0].outcome]).toEqual([undefined, 'ok']);
   }));
 
 test('neither a script, nor the form, nor a ring with a server is held', async () => {

@@ -1,9 +1,14 @@
 import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
+import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { test } from 'node:test';
 import { WebSocket } from 'ws';
 import { partition, select, verdict } from '../../tools/lib/engines.mjs';
+import { inRoot } from '../../tools/lib/paths.mjs';
 import { startRelay } from '../../tools/lib/test-relay.mjs';
+import { folder } from '../edge/support/programs.mjs';
 
 const summary = (passed, failed = 0, ignored = 0) =>
   `test result: ok. ${passed} passed; ${failed} failed; ${ignored} ignored; 0 filtered out\n`;
@@ -83,4 +88,33 @@ test('engines are selected by name or by the flags of wasm-pack, which gets the 
   const selected = select(['--headless', '--chrome', '--', 'ring'], ['webkit']);
   assert.deepEqual(selected, { names: ['chromium'], rest: ['--', 'ring'] });
   assert.throws(() => select(['--only=edge']), /found edge, allowed node, chromium/);
+});
+
+/** This wasm-pack has one test, which needs the relay and is marked as ignored. */
+const MOCKS = {
+  cargo: `echo '{"target_directory": "target"}'`,
+  'wasm-pack': `test -s target/test-relay.txt || exit 1
+    case "$*" in
+      *" -- --include-ignored hints") echo '${summary(1)}' ;;
+      *) echo '${summary(0, 0, 1)}' ;;
+    esac`,
+};
+
+const skip = process.platform === 'win32' && 'the mocks are shell scripts';
+
+test('a name runs its test beside the relay, and the command then ends', { skip }, (t) => {
+  const cwd = folder(t);
+  for (const name of ['tools/lib', 'tools/provision'])
+    cpSync(inRoot(name), join(cwd, name), { recursive: true });
+  symlinkSync(inRoot('node_modules'), join(cwd, 'node_modules'));
+  const PATH = join(cwd, 'bin');
+  mkdirSync(PATH);
+  for (const [name, text] of Object.entries(MOCKS))
+    writeFileSync(join(PATH, name), `#!/bin/sh\n${text}`, { mode: 0o755 });
+
+  const script = `import('./tools/lib/engines.mjs').then((it) => it.engines(['hints'], ['node']))`;
+  const options = { cwd, env: { PATH }, encoding: 'utf8', timeout: 60_000 };
+  const { stdout, stderr, error } = spawnSync(process.execPath, ['-e', script], options);
+  assert.match(stdout + stderr, /^✓ node: 1 passed, 0 failed$/m);
+  assert.ifError(error);
 });

@@ -142,6 +142,13 @@ test('a write goes on when the menu is closed', async ({ page }) => {
   await expect(ring.button('Kill C')).toBeVisible(SLOW);
 });
 
+test('Space pauses after a kill in the middle of a write', async ({ page }) => {
+  const ring = await holdWrite(page, PLACES['a lesson'] as Place);
+  await duringWrite(ring.menuEntry('Kill A'), 5, 'Space');
+  await expect(ring.button('Continue')).toBeFocused();
+  await expectStandstill(page);
+});
+
 test('a presenter’s Space still reveals the answer, and goes on', async ({ page }) => {
   const ring = new Playground(page);
   await openLesson(ring);
