@@ -61,6 +61,16 @@ test('a double click on Next lesson stops at that lesson’s first step', async 
   await expect(reader.panel.locator('.choice').first()).toHaveAttribute('aria-pressed', 'true');
 });
 
+test('each quick click on a puzzle’s Next step counts', async ({ page }) => {
+  const { ring } = await open(page, '/?puzzle=1');
+  const status = page.getByTestId('puzzle-status');
+  await ring.button('Send Ann’s write to A').click();
+  await ring.button('Next step').click();
+  await expect(status).toContainText('put acknowledgement B → A');
+  await secondClick(ring.button('Next step'));
+  await expect(status).not.toContainText(/put acknowledgement B → A|Running/);
+});
+
 test.describe('on a phone', () => {
   test.use({ viewport: PHONE, hasTouch: true });
 

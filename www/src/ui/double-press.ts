@@ -5,7 +5,7 @@ const DOUBLE_TAP_MS = 500;
 const DOUBLE_TAP_PX = 24;
 const CONTROLS = 'button, a, summary, [role=button]';
 /** These, and the controls within them, act once even if they look the same afterwards. */
-const ONCE = '.go, .ways, .skip, [data-once]';
+const ONCE = '.go:not([data-stepper]), .ways, .skip, [data-once]';
 
 /**
  * Stops a second press before any handler inside `root` sees it. It still reaches a control that

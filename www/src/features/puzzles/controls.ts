@@ -66,7 +66,7 @@ export class Controls {
     const { attempt } = this;
     const { nextRequest } = attempt;
     const skip = nextRequest ? `Skip to ${requestName(nextRequest)}` : 'Skip to the end';
-    return html`<button class="go" data-main @click=${attempt.next}>${send ?? 'Next step'}</button>
+    return html`<button class="go" data-main data-stepper @click=${attempt.next}>${send ?? 'Next step'}</button>
       ${send ? nothing : html`<button class="quiet" @click=${attempt.skip}>${skip}</button>`}`;
   }
 
