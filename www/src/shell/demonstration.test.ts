@@ -274,6 +274,17 @@ test('a what-if in question 3 is kept from the class, and returns to question 3'
   ]);
 });
 
+test('a fault during a question is a what-if for the class, until the teacher returns', async () => {
+  const { app, press, actions, go } = await opened('neighbour');
+  expect(slideOf(app).isWhatIf).toBeUndefined();
+  await actions.act(kill('A'));
+  expect(slideOf(app).isWhatIf).toBe(true);
+  await press('Back to question 2');
+  expect(slideOf(app).isWhatIf).toBeUndefined();
+  await go({ subject: { kind: 'six-nodes' } });
+  expect(slideOf(app).isWhatIf).toBeUndefined();
+});
+
 test('Page Up returns from a run or a detour to the question, and from there to the previous answer', async () => {
   const { press, back, state, actions, ui } = await opened('neighbour');
   for (const leave of [() => press('Kill F too'), () => actions.act(kill('A'))]) {

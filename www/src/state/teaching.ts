@@ -69,6 +69,8 @@ export interface OpenDemonstration {
   readonly isFolded: boolean;
   /** Whether the open story is the picture of an answer, which leaves the keys to the question. */
   readonly hasPicture: boolean;
+  /** Whether the run is no longer the one that the question is about. */
+  readonly isOnDetour: boolean;
   /** Returns null unless the demonstration is open. */
   clicker(): Clicker | null;
 }

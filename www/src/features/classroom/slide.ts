@@ -41,9 +41,14 @@ export function slideOf(app: Deps): Slide {
     step: stepOf(app) ?? app.ui.room?.ownStep,
     story: unshared ? undefined : storyOf(app),
     playback: app.ui.recovery?.showing?.note,
-    isWhatIf: app.guide.detour !== null || app.run.isFork || undefined,
+    isWhatIf: showsWhatIf(app) || undefined,
   };
   return JSON.stringify(slide).length > SLIDE_CHARS_MAX ? TOO_LARGE : slide;
+}
+
+function showsWhatIf({ run, ui: { demonstration }, guide }: Deps): boolean {
+  if (guide.detour || run.isFork) return true;
+  return demonstration?.asked !== undefined && demonstration.isOnDetour;
 }
 
 function unsharedOf({ run, ui, guide }: Deps): string | undefined {
