@@ -51,6 +51,17 @@ test('a write is drawn as it happens, and shows no latency', () =>
     expect(caption(one)).toMatch(/^Ann’s read of cart:ann succeeded: A and [BC] responded/);
   }));
 
+test('a paused write leaves the ring healthy, until a node is killed', () =>
+  withCart(async (one) => {
+    const status = () => one.ring.health.report()?.health.status;
+    await one.world.scheduler.until(() => status() === 'healthy', 30_000);
+    await pauseAfter(one, 0);
+    expect(await one.world.scheduler.until(() => status() !== 'healthy', 20_000)).toBe(false);
+    await one.run('kill', () => one.commands.fault('B', 'kill'));
+    await finish(one);
+    expect(status()).toBe('degraded');
+  }));
+
 test('an isolated replica loses its packet, and time runs until a fallback node gets a hint', () =>
   withCart(async (one) => {
     await pauseAfter(one, 0);

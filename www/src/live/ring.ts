@@ -352,6 +352,7 @@ export class LiveRing extends Emitter<'reported'> {
       isVisitors: (key) => this.own !== undefined || this.client.hasPut(key),
       listsKeys: () => this.isShop,
       lossAt: () => Math.max(this.diskLostAt, this.departure?.at ?? 0),
+      isHeld: () => this.holding !== undefined,
       changed: this.#updateSoon,
     });
   }

@@ -31,6 +31,8 @@ export interface HealthOptions {
   isVisitors(key: string): boolean;
   /** When data could last have been lost: by an erased disk, or a removal. */
   lossAt(): number;
+  /** Whether the page holds the nodes between the messages of a request. */
+  isHeld(): boolean;
   changed(): void;
 }
 
@@ -248,7 +250,8 @@ export class LiveHealth {
   }
 
   async #check(startedAt: number): Promise<void> {
-    const { ledger, listsKeys, lossAt } = this.#options;
+    const { ledger, listsKeys, lossAt, isHeld } = this.#options;
+    const wasHeld = isHeld();
     const running = this.#members.filter(
       (it) => it.observed?.report?.node?.membership === 'member',
     );
@@ -265,6 +268,12 @@ export class LiveHealth {
       this.#failure = result.members === 0 ? 'the page is asking another node' : '';
       if (this.#failure) return;
       ledger.afterCheck(check);
+      // A held write has yet to reach some replicas, which leaves a healthy ring nothing to recover from.
+      const isMidWrite = (wasHeld || isHeld()) && result.status === 'recovering';
+      if (isMidWrite && this.#last && this.#health()?.status === 'healthy') {
+        this.#last.startedAt = startedAt;
+        return;
+      }
       this.#last = { result, picture, startedAt };
       this.#meter.ignore(this.#uncounted().map(({ key }) => key));
       const health = startedAt >= this.#actions.changedAt && this.#health();
