@@ -100,6 +100,19 @@ test('on workerd and workers, a kill ends the replay, and the arrows show their 
   }
 });
 
+test('on a phone, the header labels a recording, and leaves Ann’s card in view', async ({
+  page,
+}) => {
+  // A tab cannot hold the nodes of another.
+  await Live.open(await page.context().newPage());
+  await page.setViewportSize({ width: 390, height: 664 });
+  await holdHops(page);
+  const live = await Live.open(page);
+  await live.press('Add milk');
+  await expect(page.locator('.ring-note')).toHaveText('A recording', SLOW);
+  await expect(page.locator('.playback-note')).toHaveCount(0);
+});
+
 test('“WebSocket 0” opens the recipe for the edge server', async ({ page, context }) => {
   const shop = await LiveShop.open(page);
   await expect(shop.rate('socket')).toHaveText('0');

@@ -9,6 +9,7 @@ import type { Point } from '../../ui/ring/geometry';
 import type { OpenCount } from '../../ui/ring/side-panels';
 import type { LiveGeometry } from '../../ui/ring/sockets';
 import type { NodeAction } from '../../ui/view';
+import { recordingLabelPlace } from './recording-words';
 
 export class LiveFigure extends RingFigure {
   #withChannels: LiveGeometry | undefined;
@@ -35,9 +36,8 @@ export class LiveFigure extends RingFigure {
   }
 
   protected override layers(): TemplateResult {
-    const { stage, holding } = this.ring;
     const note = html`<p class="playback-note">A recording</p>`;
-    return html`${super.layers()} ${stage.isReplaying && !holding?.op ? note : nothing}`;
+    return html`${super.layers()} ${recordingLabelPlace(this.ring) === 'stage' ? note : nothing}`;
   }
 
   protected override showKey(key: string): void {

@@ -7,6 +7,7 @@ import type { LiveRing } from '../../live/ring';
 import { count } from '../../state/text';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
 import { header, placeLink, quorumSettings } from '../../ui/header';
+import { recordingLabelPlace } from './recording-words';
 
 const SCREENS = {
   shop: ['A busy shop', 'Shoppers use real nodes while you kill some'],
@@ -63,6 +64,7 @@ export class LiveHeader {
     if (holding?.op) return html`<b>Real nodes, held between messages</b>`;
     if (screen === 'stress')
       return 'Five clients and five fresh nodes. Your own ring is not touched.';
+    if (recordingLabelPlace(this.options.ring) === 'header') return html`<b>A recording</b>`;
     if (screen === 'shop') return members.length > 0 ? count(members.length, 'real node') : '';
     const subject = local?.names.includes(ownName)
       ? `This tab is node ${ownName} of a live ring.`
