@@ -24,3 +24,15 @@ test('a sibling is compared with the closest earlier one', () => {
   const [, , third] = differences(`${LONG}a`, `${LONG}b${LONG}c`, `${LONG}b${LONG}d`);
   expect(third).toContain('from sibling 2 at character 6,002');
 });
+
+test('binary siblings that begin alike say at which byte they differ', () => {
+  const start = '\xfe'.repeat(200);
+  const values = [`${start}a`, `${start}b`, `${start}b`, '\xff'];
+  const versions = values.map((bytes) => ({ value: { base64: btoa(bytes) }, clock: {} }));
+  expect(hiddenDifferences(versions)).toEqual([
+    '',
+    'It first differs from sibling 1 at byte 201.',
+    'The bytes shown are the same as those of sibling 2.',
+    '',
+  ]);
+});

@@ -5,6 +5,8 @@ import { appearance, visible } from './invisible';
 
 /** The list shows this many characters of a text. */
 export const CHARS_MAX = 2_000;
+/** The list shows this many characters of a binary value's base64. */
+export const BASE64_CHARS_MAX = 60;
 /** Nobody finds a difference by eye after this many characters. */
 const COMPARED_CHARS = 200;
 const EXCERPT_CHARS = 20;
@@ -50,11 +52,32 @@ function differenceText(text: string, other: string, name: string): string {
 const lookOf = (text: string): string =>
   appearance(text.slice(0, 2 * CHARS_MAX)).slice(0, COMPARED_CHARS);
 
+/** Compares a binary value with the earlier sibling that shares the most bytes, if both look the same. */
+function binaryDifference(base64: string, earlier: readonly Version[]): string {
+  const bytes = atob(base64);
+  const look = base64.slice(0, BASE64_CHARS_MAX - 1);
+  const [closest] = earlier
+    .flatMap(({ value }, index) => {
+      if (typeof value !== 'object' || !value.base64.startsWith(look)) return [];
+      const isSame = value.base64 === base64;
+      return { index, shared: isSame ? Infinity : firstDifference(bytes, atob(value.base64)) };
+    })
+    .sort((one, other) => other.shared - one.shared);
+  if (!closest) return '';
+  const name = `sibling ${closest.index + 1}`;
+  // The page may have only the beginning of each value.
+  return closest.shared === Infinity
+    ? `The bytes shown are the same as those of ${name}.`
+    : `It first differs from ${name} at byte ${(closest.shared + 1).toLocaleString('en')}.`;
+}
+
 function differencesOf(versions: readonly Version[]): string[] {
   const siblings = versions.flatMap(({ value }, index) =>
     typeof value === 'string' ? { index, text: value, look: lookOf(value) } : [],
   );
-  const differences = versions.map(() => '');
+  const differences = versions.map(({ value }, index) =>
+    typeof value === 'object' ? binaryDifference(value.base64, versions.slice(0, index)) : '',
+  );
   for (const { index, text, look } of siblings) {
     // The closest one is named, so that three siblings which look the same can all be told apart.
     const [closest] = siblings

@@ -7,9 +7,8 @@ import { clockText, shortened } from '../state/text';
 import { visible } from './invisible';
 import { singleClick } from './key-controls';
 import { curlCommands } from './key-curl';
-import { CHARS_MAX, hiddenDifferences, isCut, lengthOf } from './key-differences';
+import { BASE64_CHARS_MAX, CHARS_MAX, hiddenDifferences, isCut, lengthOf } from './key-differences';
 
-const BASE64_CHARS_MAX = 60;
 const PAIRS_MAX = 16;
 
 /** A field scrolls, and a screen reader does not announce its text with the result. */
