@@ -118,6 +118,7 @@ const CLAIMS = {
   coordinating: (truth, { node, kind }) =>
     isUp(truth)(node) && forCart(truth).some((op) => op.kind === kind && op.outcome === 'pending'),
   'coordinator-down': (truth, { node }) => !isUp(truth)(node),
+  'coordinator-restarted': (truth, { node }) => isUp(truth)(node),
   replicating: (truth, { node, n }) =>
     n === truth.n && isUp(truth)(node) && forCart(truth)[0].outcome === 'ok',
   partition: ({ sides }, { from, to }) =>

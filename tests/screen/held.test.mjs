@@ -267,4 +267,22 @@ test('the shoppers wait for the shop’s live write, whose coordinator is killed
     await one.run('restart', () => commands.restart(op.via));
     await world.scheduler.pass(10_000);
     await expectNothingLost(one);
+
+    // The next live write supersedes the one that timed out.
+    void one.thread.run(() => writeLive(ring, commands));
+    await world.scheduler.until(() => ring.held.op && ring.held.op !== op, 10_000, 10);
+    await finish(one);
+    expect([holdersOf(one, 'milk'), holdersOf(one, 'milk, eggs').length]).toEqual([[], 3]);
+  }));
+
+test('a coordinator that restarts during a request is not said to work on it', () =>
+  withCart(async (one) => {
+    await pauseAfter(one, 0);
+    expect(caption(one)).toMatch(/^A contacts the replicas/);
+    await one.run('kill', () => one.commands.fault('A', 'kill'));
+    await one.run('pause', () => one.ring.held.setPaused(true));
+    await one.run('restart', () => one.commands.restart('A'));
+    await one.run('pause', () => one.ring.held.setPaused(true));
+    await one.world.scheduler.pass(500);
+    expect(caption(one)).toMatch(/^A has restarted, and has forgotten the request/);
   }));

@@ -131,6 +131,18 @@ test.each([
 });
 
 test.each([
+  ['kill', 'A', 2, 'coordinator-restarted'],
+  ['erase', 'A', 2, 'coordinator-restarted'],
+  ['kill', 'A', 0, 'coordinating'],
+  ['kill', 'C', 2, 'coordinating'],
+  ['slow', 'A', 2, 'coordinating'],
+])('after a %s of %s at %i ms, a request of 1 ms through A is %s', (kind, node, from_ms, is) => {
+  const pending = op('Ann', 'put', 1, '', { outcome: 'pending', via: 'A' });
+  const faults = [{ kind, nodes: [node], from_ms, to_ms: from_ms + 0.5 }];
+  expect(workOf(cartWith([pending], [], { faults }))).toMatchObject({ is, node: 'A' });
+});
+
+test.each([
   ['get', 0, 'cd', 'c d', true],
   ['get', 0, 'Ad', 'A d', false],
   ['get', 1, 'cd', 'c d', false],

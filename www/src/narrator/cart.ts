@@ -69,6 +69,14 @@ export class Cart {
 
   isUp = (name: string): boolean => this.snap.state.nodes[name]?.state === 'up';
 
+  /** The nodes that have been killed since the latest request began. */
+  get killedDuringRequest(): string[] {
+    const began = this.shown[0]?.started_ms ?? Infinity;
+    return this.snap.faults.flatMap(({ kind, nodes, from_ms }) =>
+      (kind === 'kill' || kind === 'erase') && from_ms > began ? nodes : [],
+    );
+  }
+
   /** The versions that no stored version supersedes. */
   get newest(): Version[] {
     return this.view?.alive ?? [];

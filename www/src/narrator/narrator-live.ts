@@ -62,6 +62,8 @@ export interface LiveFacts {
   isShowingRequest: boolean;
   /** Set if faults have hit that request while it was held, and nothing has happened since. */
   disturbance?: { request: OpView; node?: string; actions: RunAction[] };
+  /** The nodes that have been down at some time during the request that is being held. */
+  downDuringHold?: string[];
   /** What the picture illustrates. */
   focus: { op?: OpView; news?: News };
   /** The key in the picture, as it may be shown. Empty while the picture shows all keys. */
@@ -176,11 +178,12 @@ function otherKeyOf(facts: LiveFacts, cart: Cart): Narration | undefined {
 }
 
 /** The main button's request, or a handoff, is under way. Other clients' requests never end. */
-function progressOf({ sending, isShowingRequest }: LiveFacts, cart: Cart): Narration | undefined {
+function progressOf(facts: LiveFacts, cart: Cart): Narration | undefined {
+  const { sending, isShowingRequest, downDuringHold } = facts;
   if (sending)
     return { statement: { is: 'sending', client: sending.client ?? '', via: sending.via ?? '' } };
   const [shown] = cart.shown;
-  const work = workOf(cart);
+  const work = workOf(cart, downDuringHold);
   if (isShowingRequest && shown) return { statement: work ?? requestOf(shown) };
   return work?.is === 'handoff' ? { statement: work } : undefined;
 }

@@ -53,13 +53,17 @@ export function narrate(run: RunView, snap: Snapshot, mayWait = true): Narration
   });
 }
 
-/** Describes the request or the handoff that is in progress, if there is one. */
-export function workOf(cart: Cart): CartStatement | undefined {
+/**
+ * Describes the request or the handoff that is in progress, if there is one.
+ * `killed` are the nodes that have been down since the latest request began.
+ */
+export function workOf(cart: Cart, killed = cart.killedDuringRequest): CartStatement | undefined {
   const { ring } = cart.snap;
   const [op] = cart.shown;
   const node = op?.coordinator ?? op?.via;
   if (op?.outcome === 'pending' && node) {
     if (!cart.isUp(node)) return { is: 'coordinator-down', node };
+    if (node === op.via && killed.includes(node)) return { is: 'coordinator-restarted', node };
     const need = op.need || (op.kind === 'get' ? ring.r : ring.w);
     return { is: 'coordinating', node, kind: op.kind, need };
   }

@@ -105,6 +105,8 @@ const SENTENCES: Sentences = {
     `${node} contacts the replicas and waits until ${quorumOf(kind, need)} confirm.`,
   'coordinator-down': ({ node }) =>
     `The request’s coordinator, ${node}, is not running. The client waits.`,
+  'coordinator-restarted': ({ node }) =>
+    `${node} has restarted, and has forgotten the request. The client waits.`,
   replicating: ({ node, n }) => `Ann’s cart is saved, but ${node} still wants N = ${n} copies.`,
   partition: ({ from, to, isOneWay }) =>
     isOneWay

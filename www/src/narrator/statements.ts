@@ -60,6 +60,7 @@ export type CartStatement =
   | { is: 'handed-off' }
   | { is: 'coordinating'; node: string; kind: OpKind; need: number }
   | { is: 'coordinator-down'; node: string }
+  | { is: 'coordinator-restarted'; node: string }
   | { is: 'replicating'; node: string; n: number }
   | { is: 'partition'; from: string[]; to: string[]; isOneWay: boolean }
   /** What has become of a request, or else of the cart's copies. */

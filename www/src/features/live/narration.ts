@@ -41,9 +41,14 @@ export async function writeLive(ring: LiveRing, commands: Commands): Promise<voi
   const { run, members, client, key } = ring;
   // The visitor may have left meanwhile.
   if (!run.snap || key !== CART) return;
-  const cart = new Cart(run, run.snap, client.requests);
+  const { snap } = run;
+  const cart = new Cart(run, snap, client.requests);
   const via = cart.coordinator(members.map(({ name }) => name).filter(cart.isUp));
-  if (via) await perform(ring, commands, cart.add(via));
+  if (!via) return;
+  // She reads first, or her write would become a sibling of an earlier one that timed out.
+  await commands.request({ kind: 'get', key: CART, via, client: ANN }).done;
+  const add = new Cart(run, snap, client.requests).add(via);
+  if (ring.key === CART) await perform(ring, commands, add);
 }
 
 /** Returns an empty text outside a class, and where the class leaves the caption to the narrator. */
@@ -90,6 +95,7 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
       shown.client === last?.client &&
       (replay.isBusyWith(shown.id) || holding?.op === last),
     disturbance: disturbanceOf(ring),
+    downDuringHold: holding ? [...holding.downNodes] : undefined,
     focus: focusOf(run, ui.selection.key),
     key: ring.key === CART ? CART : ring.key && ui.selection.key,
   };

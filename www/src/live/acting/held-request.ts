@@ -68,6 +68,8 @@ export class HeldRequest {
   op: OpView | undefined;
   /** The latest fault during the request, with its node if it has just one. */
   disturbance: { node?: string } | undefined;
+  /** The nodes that have been down after any fault during the request. */
+  readonly downNodes = new Set<string>();
   /** How many hops have begun. */
   hops = 0;
   readonly key: string;
@@ -154,6 +156,9 @@ export class HeldRequest {
         await fault();
       } finally {
         await this.#observe();
+        for (const { name, state } of this.#ring.members) {
+          if (state === 'killed') this.downNodes.add(name);
+        }
         this.#rest();
         this.setPaused(false);
         this.#endWait();
