@@ -104,6 +104,24 @@ test('a node that restarts during a hold takes part in the write, and in gossip'
   await expect(page.getByTestId('count')).toHaveText(/^5 of 5 /, SLOW);
 });
 
+test('the recording of a handoff has Pause too', async ({ page }) => {
+  const live = await Live.open(page);
+  await live.command({ crash: { node: 'B' } });
+  await live.press('Add milk');
+  await expect(live.main).toHaveText(/^(Kill|Restart) /, SLOW);
+  await live.choose('B', 'Restart');
+  await live.press('Pause');
+  await expect(live.main).toHaveText('Continue');
+  const caption = await live.caption.innerText();
+  // The nodes run on, and only the picture waits.
+  await expect.poll(() => live.stored(CART), SLOW).toEqual(ALL_MILK);
+  await page.waitForTimeout(5_000);
+  await expect(live.caption).toHaveText(caption);
+  expect(await live.drawn()).not.toEqual(ALL_MILK);
+  await live.press('Continue');
+  await live.expectCopies(ALL_MILK);
+});
+
 const ENDINGS: Record<string, (live: Live) => Promise<unknown>> = {
   'a script’s command': (live) => live.command({ reconnect: {} }),
   'hiding the page': ({ page }) =>

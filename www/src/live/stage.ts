@@ -62,7 +62,7 @@ export class Stage {
   /** Moves the messages in flight. Returns whether there are any. The shop draws none. */
   advance(realNow: number): boolean {
     const { replay, holding, run, isShop } = this.live;
-    const now = holding?.now ?? realNow;
+    const now = holding?.now ?? replay.pausedAt ?? realNow;
     const all = holding?.flights ?? replay.flights(now);
     const flights = isShop ? [] : all;
     if (this.#picture) run.frame.take(this.#picture.frame(flights, now));

@@ -1,4 +1,4 @@
-/** What the page says about a held ring, and how the visitor pauses it. */
+/** What the page says about a held ring, and how the visitor pauses it, or a recording. */
 
 import type { TemplateResult } from 'lit';
 import type { LiveRing } from '../../live/ring';
@@ -7,30 +7,40 @@ import { duration } from '../../state/text';
 import { mainButton } from '../../ui/main-button';
 
 export class HoldControls {
-  constructor(private readonly ring: LiveRing) {
+  /** The replay's `endedAt` when the visitor paused it. A later fault ends the pause too. */
+  #pausedReplay: number | undefined;
+
+  /** `isAtWork` says whether the caption tells of a request or a handoff in progress. */
+  constructor(
+    private readonly ring: LiveRing,
+    private readonly isAtWork: () => boolean,
+  ) {
     document.addEventListener('visibilitychange', this.#onVisibility);
+    ring.ui.on('change', this.#paceReplay);
+    ring.ui.on('menu', this.#paceReplay);
   }
 
   stop(): void {
     document.removeEventListener('visibilitychange', this.#onVisibility);
+    this.ring.ui.off('change', this.#paceReplay);
+    this.ring.ui.off('menu', this.#paceReplay);
+    this.ring.replay.setPaused(false);
   }
 
-  /** Returns the main button, while the ring is held. */
+  /** Returns the main button, while a held request or a recording plays. */
   button(): TemplateResult | undefined {
-    const { holding } = this.ring;
-    if (!holding) return undefined;
+    if (!this.#isPlaying) return undefined;
     const toggle = this.#toggle;
-    return mainButton(holding.isPaused ? { label: 'Continue', act: toggle } : { pause: toggle });
+    return mainButton(this.#isPaused ? { label: 'Continue', act: toggle } : { pause: toggle });
   }
 
   clicker(): Clicker | undefined {
-    const { holding } = this.ring;
-    return holding && { next: () => holding.setPaused(false) };
+    return this.#isPlaying ? { next: () => this.#setPaused(false) } : undefined;
   }
 
   /** Returns what Space does. */
   onSpace({ onButton }: KeyPress): (() => void) | null {
-    return !onButton && this.ring.holding ? this.#toggle : null;
+    return !onButton && this.#isPlaying ? this.#toggle : null;
   }
 
   /** Adds to the narrator's sentence that time is being skipped, if it is. */
@@ -42,7 +52,32 @@ export class HoldControls {
     return `No message was on its way, so the clocks ran for ${duration(phase.skippedMs)}, until a timer fired.`;
   }
 
-  #toggle = (): void => this.ring.holding?.setPaused(!this.ring.holding.isPaused);
+  get #isPlaying(): boolean {
+    const { holding, replay, isShop } = this.ring;
+    return Boolean(holding) || (!isShop && replay.isRunning && this.isAtWork());
+  }
+
+  get #isPaused(): boolean {
+    return this.ring.holding?.isPaused ?? this.#pausedReplay === this.ring.replay.endedAt;
+  }
+
+  #setPaused(isPaused: boolean): void {
+    const { holding, replay, ui } = this.ring;
+    if (holding) holding.setPaused(isPaused);
+    else this.#pausedReplay = isPaused ? replay.endedAt : undefined;
+    ui.changed();
+  }
+
+  #toggle = (): void => this.#setPaused(!this.#isPaused);
+
+  /** A recording waits only while its Pause or Continue button is shown. */
+  #paceReplay = (): void => {
+    const { holding, replay, ui } = this.ring;
+    const isWanted = this.#pausedReplay !== undefined || ui.isNodeMenuOpen;
+    const mayWait = isWanted && !holding && this.#isPlaying;
+    if (!mayWait) this.#pausedReplay = undefined;
+    replay.setPaused(mayWait && (this.#isPaused || ui.isNodeMenuOpen));
+  };
 
   #onVisibility = (): void => {
     if (document.hidden) void this.ring.holding?.end();

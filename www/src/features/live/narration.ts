@@ -7,7 +7,7 @@ import { awaitedLeaverOf, type Member } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
 import { ANN, BOB, Cart } from '../../narrator/cart';
 import { type LiveFacts, type LiveNode, narrateLive } from '../../narrator/narrator-live';
-import { type Action, commandsOf, type Narration } from '../../narrator/statements';
+import { type Action, commandsOf, type Narration, type Statement } from '../../narrator/statements';
 import { CART } from '../../state/content/scenarios';
 import type { Versioning } from '../../state/versions';
 import { focusOf } from '../../ui/ring/focus';
@@ -15,6 +15,33 @@ import type { Question } from './confirmations';
 
 /** A request is reported within this time after its response, or never. */
 const REPORTED_MS = 2_000;
+
+/** These tell of a request or a handoff in progress. */
+const AT_WORK: readonly Statement['is'][] = [
+  'sending',
+  'coordinating',
+  'coordinator-down',
+  'coordinator-restarted',
+  'replicating',
+  'request',
+  'handoff',
+];
+
+/** These end by themselves within seconds. */
+const PASSING: readonly Statement['is'][] = [
+  'starting',
+  'connecting',
+  'searching',
+  'own-node',
+  'forming',
+  'too-small',
+  ...AT_WORK,
+];
+
+export const isPassing = ({ is }: Statement): boolean => PASSING.includes(is);
+
+export const isAtWork = ({ statement, action }: Narration): boolean =>
+  !action && AT_WORK.includes(statement.is);
 
 export const narrationOf = (ring: LiveRing, commands: Commands): Narration =>
   narrateLive(ring.run, factsOf(ring, commands));

@@ -58,6 +58,28 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
+test('a paused replay keeps its message in flight, until it continues or a fault ends it', async () => {
+  for (const goOn of ['continue', 'fault']) {
+    const { replay, inFlight } = replayOf();
+    replay.add(steps(A, [request(), CHANGE, send(B), receive(B), RESPONSE]));
+    replay.add(steps(B, [receive(A), CHANGE, send(A)]));
+    await vi.advanceTimersByTimeAsync(SETTLE_MS + FLIGHT_MS / 2);
+    replay.setPaused(true);
+    await vi.advanceTimersByTimeAsync(60_000);
+    expect(replay.flights(replay.pausedAt ?? NaN)).toMatchObject([{ from: A, to: B }]);
+    expect(replay.requests[0]?.outcome).toBe('pending');
+
+    if (goOn === 'fault') replay.end();
+    else {
+      replay.setPaused(false);
+      await vi.advanceTimersByTimeAsync(FLIGHT_MS / 2 - 1);
+      expect(inFlight()).toEqual(['1>2']);
+    }
+    await vi.advanceTimersByTimeAsync(3 * FLIGHT_MS);
+    expect([replay.requests[0]?.outcome, replay.isRunning]).toEqual(['ok', false]);
+  }
+});
+
 test('no node acts on a message before it arrives, whichever node reports first', async () => {
   const { replay, inFlight } = replayOf();
   // B's clock is behind, so its events seem to be the earliest.

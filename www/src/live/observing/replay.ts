@@ -3,6 +3,7 @@
  * or a handoff, in causal order: no node acts on a message before that has been seen to arrive.
  */
 
+import { StoppableClock } from '../../../shared/host/clock';
 import type { Informed, News } from '../../engine/news';
 import type { Step } from '../../engine/peer/reports';
 import type {
@@ -103,7 +104,6 @@ const UNANSWERED = {
   found: null,
 } satisfies Partial<ShownRequest>;
 
-const sleep = (ms: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, ms));
 const link = (from: number, to: number): string => `${from}>${to}`;
 
 export class Replay {
@@ -124,6 +124,9 @@ export class Replay {
   #chosen = { key: '', at: -Infinity };
   /** When more exchanges were last waiting than the backlog holds. */
   #overflowedAt = -Infinity;
+  /** Paces the picture. The nodes run on while it is stopped. */
+  readonly #pace = new StoppableClock();
+  #pausedAt: number | undefined;
   #isRunning = false;
   #isStopped = false;
 
@@ -139,6 +142,29 @@ export class Replay {
   /** Whether an exchange is in the picture, and has not been shown to its end. */
   get isPlaying(): boolean {
     return this.#current !== null;
+  }
+
+  /** Whether anything is being shown, or waits to be. */
+  get isRunning(): boolean {
+    return this.#isRunning;
+  }
+
+  /** When the picture was paused, if it is. */
+  get pausedAt(): number | undefined {
+    return this.#pausedAt;
+  }
+
+  setPaused(isPaused: boolean): void {
+    if (isPaused) {
+      this.#pausedAt ??= performance.now();
+      this.#pace.stop();
+    } else if (this.#pausedAt !== undefined) {
+      const now = performance.now();
+      for (const flight of this.#flights)
+        flight.sentAt += now - Math.max(this.#pausedAt, flight.sentAt);
+      this.#pausedAt = undefined;
+      this.#pace.resume();
+    }
   }
 
   /** Whether this exchange is being shown, or has further steps that wait to be. */
@@ -297,7 +323,7 @@ export class Replay {
     for (let next = this.#next(); next && !this.#isStopped; next = this.#next()) {
       const wait = next.reportedAt + this.#options.settleMs() - performance.now();
       if (wait > 0) {
-        await sleep(Math.ceil(wait));
+        await this.#sleep(Math.ceil(wait));
         this.#skipBacklog();
         continue;
       }
@@ -313,7 +339,7 @@ export class Replay {
   /** A sample stays in view for longer, unless a named client's request is waiting. */
   async #rest(): Promise<void> {
     for (let rests = 0; rests < BUSY_RESTS; rests++) {
-      await sleep(REST_MS);
+      await this.#sleep(REST_MS);
       if (!this.isSampling || [...this.#queue.values()].some(({ isNamed }) => isNamed)) return;
     }
   }
@@ -338,13 +364,18 @@ export class Replay {
       const wave = this.#showReady(exchange, arrived);
       this.#flights.push(...wave);
       this.#options.changed();
-      if (wave.length > 0) await sleep(FLIGHT_MS);
+      if (wave.length > 0) await this.#sleep(FLIGHT_MS);
       arrived.push(...wave.filter((one) => !one.isLost).map(({ from, to }) => link(from, to)));
     }
     this.#remove(exchange);
   }
 
+  #sleep(ms: number): Promise<void> {
+    return new Promise((resolve) => this.#pace.after(ms, resolve));
+  }
+
   #skipAll(): void {
+    this.setPaused(false);
     this.#flights = [];
     for (let next = this.#next(); next; next = this.#next()) this.#showAtOnce(next);
   }
