@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { cpSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cp } from 'node:fs/promises';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { WebSocket } from 'ws';
@@ -102,10 +103,10 @@ const MOCKS = {
 
 const skip = process.platform === 'win32' && 'the mocks are shell scripts';
 
-test('a name runs its test beside the relay, and the command then ends', { skip }, (t) => {
+test('a name runs its test beside the relay, and the command then ends', { skip }, async (t) => {
   const cwd = folder(t);
   for (const name of ['tools/lib', 'tools/provision'])
-    cpSync(inRoot(name), join(cwd, name), { recursive: true });
+    await cp(inRoot(name), join(cwd, name), { recursive: true });
   symlinkSync(inRoot('node_modules'), join(cwd, 'node_modules'));
   const PATH = join(cwd, 'bin');
   mkdirSync(PATH);

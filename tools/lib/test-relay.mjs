@@ -3,7 +3,8 @@
 // message to all other connections with the same path.
 
 import { once } from 'node:events';
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import { withLock } from './lock.mjs';
 import { inRoot } from './paths.mjs';
@@ -54,7 +55,7 @@ export function withRelay(work) {
       writeFileSync(URL_FILE, relay.url);
       return await work();
     } finally {
-      rmSync(URL_FILE, { force: true });
+      await rm(URL_FILE, { force: true });
       relay.close();
     }
   });
