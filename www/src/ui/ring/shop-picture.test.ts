@@ -47,7 +47,7 @@ test('the arrows that can share a picture differ in shape', () => {
   }
   const curve = { a: { x: 0, y: 0 }, c: { x: 5, y: 0 }, b: { x: 9, y: 0 } };
   const solid = ['request', 'blocked', 'transfer', 'to-client'];
-  const drawn = solid.map((look) => drawArrow(curve, look, 1).values.slice(1).join());
+  const drawn = solid.map((look) => drawArrow(curve, look, 1).values.slice(1).map(String).join());
   expect(new Set(drawn).size).toBe(solid.length);
 });
 
