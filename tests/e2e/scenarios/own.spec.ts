@@ -181,6 +181,7 @@ test('two tabs keep each other’s scenarios, and both texts of one that both ed
     );
   const scenario = (title: string) => JSON.stringify({ version: 1, title, until_ms: 1000 });
   const retitle = async (tab: Page, title: string) => {
+    await tab.bringToFront();
     await editor(tab).press('Control+a');
     await tab.keyboard.insertText(scenario(title));
   };
@@ -194,6 +195,8 @@ test('two tabs keep each other’s scenarios, and both texts of one that both ed
   await page.getByRole('button', { name: 'Second', exact: true }).click();
   for (const tab of [page, other]) {
     await expect(menu(tab)).toHaveAccessibleName(/Second/);
+    // In Firefox, a tab in the background cannot have the focus.
+    await tab.bringToFront();
     await write(tab);
   }
   await retitle(page, 'Left');
