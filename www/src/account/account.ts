@@ -8,14 +8,16 @@ import type { Facts } from './facts';
 import { keyAccount } from './key';
 import { nodeAccount } from './node';
 import { readAccount } from './read';
-import { joined } from './sentences';
+import { joined, type Sentences } from './sentences';
 import { writeAccount } from './write';
 
-/** Returns an empty text if the facts name neither a key nor a node. */
-export function accountOf(facts: Facts): string {
+/** Returns no sentence if the facts name neither a key nor a node. */
+export function sentencesOf(facts: Facts): Sentences {
   const { view, request, node } = facts;
-  if (!view) return node ? joined(nodeAccount(facts, node)) : '';
-  if (!request) return joined(keyAccount(facts, view));
+  if (!view) return node ? nodeAccount(facts, node) : { required: [] };
+  if (!request) return keyAccount(facts, view);
   const account = request.kind === 'get' ? readAccount : writeAccount;
-  return joined(account(facts, view, request));
+  return account(facts, view, request);
 }
+
+export const accountOf = (facts: Facts): string => joined(sentencesOf(facts));

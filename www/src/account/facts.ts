@@ -1,7 +1,7 @@
 /** What an account is made from. This file is small enough for the first load. */
 
 import type { Snapshot } from '../engine/protocol';
-import type { KeyView, OpView, Version } from '../engine/types';
+import type { KeyView, LostWrite, OpView, Version } from '../engine/types';
 import type { RunView } from '../state/run-store';
 import type { Versioning } from '../state/versions';
 
@@ -18,16 +18,23 @@ export interface Facts {
   requests: readonly OpView[];
   /** Versions that were stored before the request began, if `requests` may not cover them. */
   earlier?: readonly Version[];
+  /** The acknowledged writes that the engine has found to be lost with disks or write buffers. */
+  lost?: readonly LostWrite[];
   /** The node that the visitor has broken, or asked about. */
   node?: string;
   /** Real nodes that may store more than they have reported. */
   unreported?: readonly string[];
 }
 
+/** Returns the key's loss since a time. Of a lost write and its ancestors, the engine lists the newest. */
+export const lossSince = ({ lost, view }: Facts, ms: number): LostWrite | undefined =>
+  lost?.find(({ key, at_ms }) => key === view?.key && at_ms >= ms);
+
 /** Returns the facts of the latest snapshot. A request counts only while its key is selected. */
 export function factsOf(run: RunView, snap: Snapshot, more: Partial<Facts> = {}): Facts {
   const { view = snap.key } = more;
   const request = more.request?.key === view?.key ? more.request : undefined;
   const keyName = run.keyName(view?.key ?? '');
-  return { snap, versioning: run.versioning, keyName, requests: snap.ops, ...more, view, request };
+  const known = { requests: snap.ops, lost: snap.health?.lost };
+  return { snap, versioning: run.versioning, keyName, ...known, ...more, view, request };
 }

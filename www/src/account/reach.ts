@@ -1,6 +1,6 @@
 /** Which nodes a client can be served by, and why not by the others. */
 
-import type { Cut, KeyView, RunAction } from '../engine/types';
+import type { Cut, KeyView } from '../engine/types';
 import { isolatedNodes } from '../state/members';
 import type { Facts } from './facts';
 
@@ -33,25 +33,7 @@ export const replicasOf = ({ snap: { ring } }: Facts, view: KeyView): string[] =
     place <= ring.n ? (ring.nodes[node]?.name ?? []) : [],
   );
 
-/** Whether the action has cut the node off from all others. */
-export function isolates(
-  { snap }: Facts,
-  { kind, nodes, others }: RunAction,
-  name: string,
-): boolean {
-  const isWhole = kind === 'cut' && nodes.length + others.length === snap.ring.nodes.length;
-  return isWhole && [nodes, others].some((side) => side.length === 1 && side[0] === name);
-}
-
 export const hasLostDiskSince = ({ snap }: Facts, name: string, ms: number): boolean =>
   snap.actions.some(
     ({ kind, nodes, from_ms }) => kind === 'erase' && nodes.includes(name) && from_ms >= ms,
-  );
-
-/** Whether a fault is holding messages back, so that a write may yet arrive somewhere. */
-export const isAnythingDelayed = ({ snap }: Facts): boolean =>
-  snap.actions.some(
-    ({ kind, to_ms = Infinity }) =>
-      ['pause', 'slow', 'slow-disk', 'clog', 'message', 'latency'].includes(kind) &&
-      to_ms > Number(snap.state.now_ms),
   );

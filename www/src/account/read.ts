@@ -1,5 +1,6 @@
 /** The account of a get. */
 
+import { ROUNDING_MS } from '../engine/actions';
 import type { KeyView, OpView } from '../engine/types';
 import { listOf } from '../state/name-lists';
 import { shortened, valueText } from '../state/text';
@@ -12,8 +13,6 @@ import { isReachable, replicasOf } from './reach';
 import type { Sentences } from './sentences';
 
 const VALUE_CHARS_MAX = 24;
-/** The engine's times are whole nanoseconds. */
-const ROUNDING_MS = 1e-6;
 
 export function readAccount(facts: Facts, view: KeyView, read: OpView): Sentences {
   if (read.outcome !== 'ok') {

@@ -1,16 +1,16 @@
 /** The account of a put or a delete. */
 
-import { isCrash } from '../engine/actions';
 import type { KeyView, OpView } from '../engine/types';
 import { acknowledgementsOf } from '../state/acknowledgements';
+import { lastsAt } from '../state/changes';
+import { faultOf } from '../state/faults';
 import { listOf, withVerb } from '../state/name-lists';
-import { descendsFrom } from '../state/versions';
 import { type Copies, copiesOf, holdersOf, isSuperseded, madeBy } from './copies';
-import type { Facts } from './facts';
+import { type Facts, lossSince } from './facts';
 import { keyText } from './key';
 import { clientOf, failureText, faultDuring, retryText, subjectOf } from './outcome';
 import { absenceText, consequences, holdersText, untilReturn } from './placement';
-import { isAnythingDelayed, isReachable, replicasOf } from './reach';
+import { isReachable, replicasOf } from './reach';
 import type { Sentences } from './sentences';
 
 export function writeAccount(facts: Facts, view: KeyView, write: OpView): Sentences {
@@ -24,7 +24,7 @@ export function writeAccount(facts: Facts, view: KeyView, write: OpView): Senten
   const heard = isSaved ? successText(facts, view, write, copies) : failureText(facts, write);
   const isReplaced = isSuperseded(facts, view, write, made);
   if (made.versions.length === 0) {
-    const fate = isReplaced ? ['Another write has superseded it.'] : absence(facts, view, write);
+    const fate = isReplaced ? ['Another write has superseded it.'] : absence(facts, write);
     return { required: [heard, ...fate] };
   }
   const what = write.kind === 'delete' ? 'its tombstone' : 'it';
@@ -85,7 +85,7 @@ function successText(facts: Facts, view: KeyView, write: OpView, copies: Copies)
 }
 
 /** Describes a write of which no copy is known. */
-function absence(facts: Facts, view: KeyView, write: OpView): string[] {
+function absence(facts: Facts, write: OpView): string[] {
   const { unreported = [], snap } = facts;
   const next = write.outcome === 'timeout' ? [advice(facts, write)] : [];
   if (unreported.length > 0) {
@@ -95,31 +95,15 @@ function absence(facts: Facts, view: KeyView, write: OpView): string[] {
   if (write.outcome === 'pending') return ['No node stores it so far.'];
   if (write.outcome === 'timeout') {
     if (snap.live) return ['No node has reported a copy.', ...next];
-    if (isAnythingDelayed(facts)) return ['No node stores it so far.', ...next];
+    const now = Number(snap.state.now_ms);
+    const mayArrive = snap.actions.some((one) => faultOf(one)?.delays && lastsAt(one, now));
+    if (mayArrive) return ['No node stores it so far.', ...next];
     const client = clientOf(write);
     return [`No node stores it. The write is gone, but ${client} cannot know that without a read.`];
   }
   return [
-    isLost(facts, view, write)
+    lossSince(facts, write.started_ms)
       ? 'Yet it is lost: no node stores it any more. An acknowledgement does not survive the loss of every copy.'
       : 'No node stores it any more.',
   ];
-}
-
-/** Whether a crash is the only explanation for an acknowledged write that no node stores. */
-function isLost({ snap, requests }: Facts, view: KeyView, write: OpView): boolean {
-  const [own] = write.versions;
-  // A tombstone is garbage-collected in time.
-  const mayBeDeleted = requests.some(
-    ({ key, kind, outcome, started_ms }) =>
-      key === write.key &&
-      kind === 'delete' &&
-      outcome !== 'refused' &&
-      started_ms >= write.started_ms,
-  );
-  const hasOnlyOlder = view.alive.every(({ clock }) => own && descendsFrom(own.clock, clock));
-  const hasCrashed =
-    Boolean(snap.live) ||
-    snap.actions.some((one) => isCrash(one) && one.from_ms >= write.started_ms);
-  return write.kind === 'put' && !mayBeDeleted && hasOnlyOlder && hasCrashed;
 }

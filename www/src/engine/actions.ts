@@ -6,6 +6,9 @@ import type { ActionKind, Incident, RunAction } from './types';
 /** A script entry without its time. */
 export type Command = Omit<EntryForm, 'at_ms'>;
 
+/** Exceeds the nanosecond by which the engine timestamps a command after the latest event. */
+export const ROUNDING_MS = 1e-5;
+
 export const CRASHES: readonly ActionKind[] = ['kill', 'erase', 'restore'];
 
 export const isCrash = ({ kind }: RunAction): boolean => CRASHES.includes(kind);
@@ -19,20 +22,6 @@ export const startsClients = ({ kind }: RunAction): boolean =>
 /** Returns the one node that an action is applied to, or '' if it concerns links or the ring. */
 export const nodeOf = ({ nodes, others }: Pick<RunAction, 'nodes' | 'others'>): string =>
   (nodes.length === 1 && others.length === 0 && nodes[0]) || '';
-
-/** Returns the one node that a command breaks, repairs, removes or isolates. */
-export function victimOf({
-  crash,
-  pause,
-  slow,
-  restart,
-  resume,
-  leave,
-  cut,
-}: Command): string | undefined {
-  const alone = [cut?.from, cut?.to].find((side) => side?.length === 1)?.[0];
-  return (crash ?? pause ?? slow ?? restart ?? resume ?? leave)?.node ?? alone;
-}
 
 /** Returns the nodes that actions of some kinds were applied to, each once. */
 export const nodesOf = (actions: readonly RunAction[], ...kinds: ActionKind[]): string[] =>

@@ -1,7 +1,7 @@
 /** Decides whether a fault has departed from the first minute's script, and hit a request. */
 
-import { nodeOf } from '../engine/actions';
 import type { OpView, RunAction } from '../engine/types';
+import { nodeHitBy } from '../state/members';
 import type { Cart } from './cart';
 
 export interface Disturbed {
@@ -19,21 +19,18 @@ export function disturbedRequest(cart: Cart): Disturbed | undefined {
   if (isUnconfirmedWrite(request)) return { request };
   const isRevealing = request.kind === 'get' && (request.stale || isUnconfirmedWrite(previous));
   if (isSinceFault && (request.outcome !== 'ok' || isRevealing)) return { request };
-  const { actions, now } = cart.snap;
+  const { actions, now, ring } = cart.snap;
   const lasting = actions.filter(
     ({ fault, from_ms, to_ms = Infinity }) => fault && from_ms > request.started_ms && to_ms > now,
   );
-  const fault = lasting.findLast((one) => isInFlight(cart, request, one) || hitsCopy(request, one));
-  return fault && { request, node: hitNodeOf(fault) || undefined };
+  const size = ring.nodes.length;
+  const fault = lasting.findLast(
+    (one) => isInFlight(cart, request, one) || hitsCopy(request, one, size),
+  );
+  return fault && { request, node: nodeHitBy(fault, size) || undefined };
 }
 
 const isUnconfirmedWrite = (op?: OpView): boolean => op?.outcome === 'timeout' && op.kind !== 'get';
-
-/** Returns the node that a fault is applied to, or that it isolates. */
-const hitNodeOf = (fault: RunAction): string =>
-  fault.kind === 'cut'
-    ? ([fault.nodes, fault.others].find(({ length }) => length === 1)?.[0] ?? '')
-    : nodeOf(fault);
 
 /** A write is in flight until its coordinator has all N acknowledgements. */
 function isInFlight({ snap }: Cart, request: OpView, { from_ms }: RunAction): boolean {
@@ -44,7 +41,7 @@ function isInFlight({ snap }: Cart, request: OpView, { from_ms }: RunAction): bo
 }
 
 /** Killing a replica that has the write is the script's own next step. */
-function hitsCopy({ kind, answers }: OpView, fault: RunAction): boolean {
-  const copy = kind !== 'get' && answers.find(({ node }) => node === hitNodeOf(fault));
+function hitsCopy({ kind, answers }: OpView, fault: RunAction, ringSize: number): boolean {
+  const copy = kind !== 'get' && answers.find(({ node }) => node === nodeHitBy(fault, ringSize));
   return Boolean(copy && (copy.stands_in_for || fault.kind === 'erase' || fault.kind === 'cut'));
 }

@@ -279,7 +279,17 @@ async function liveNarration(steps: string, { ring, live, op, news, ...changes }
   }));
   const usual = { isSettled: true, server: '', suspended: [], leavers: [], diskLostAt: 0 };
   const focus = { op: op && own.ops[0], news };
-  const facts = { ...usual, allFailed: [], nodes, requests: own.ops, key: CART, focus, ...changes };
+  const lost = own.health?.lost;
+  const facts = {
+    ...usual,
+    lost,
+    allFailed: [],
+    nodes,
+    requests: own.ops,
+    key: CART,
+    focus,
+    ...changes,
+  };
   return flat(
     narrateLive(
       Object.create(run, { snap: { value: snap }, versioning: { value: 'dotted' } }),
@@ -379,6 +389,8 @@ test.each<[string, Changes, object]>([
   [LOST, { diskLostAt: 1e6, F: { state: 'killed' } }, { is: 'empty' }],
   [LOST, { diskLostAt: 1e6, F: { state: 'killed', hasLostDisk: true } }, IS_LOST],
   [HANDED_OFF, {}, { is: 'handed-off', button: 'Add a node' }],
+  // Another tab may have deleted the key, so only the health check may call a write lost.
+  [LOST, { diskLostAt: 1e6, lost: [] }, says(/succeeded\. No node stores it any more\.$/)],
   [HANDED_OFF, { members: 'ABCDEFG' }, { is: 'handed-off', button: 'Add jam' }],
 ])('live, after %s, with %j', async (steps, changes, expected) => {
   expect(await liveNarration(steps, changes)).toMatchObject(expected);

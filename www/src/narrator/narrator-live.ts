@@ -3,7 +3,7 @@
 import type { Runtime } from '../../shared/observer/protocol';
 import type { News } from '../engine/news';
 import type { Snapshot } from '../engine/protocol';
-import type { Membership, OpView, RunAction, Value } from '../engine/types';
+import type { LostWrite, Membership, OpView, RunAction, Value } from '../engine/types';
 import { CART } from '../state/content/scenarios';
 import type { RunView } from '../state/run-store';
 import { valueText } from '../state/text';
@@ -47,6 +47,8 @@ export interface LiveFacts {
   isAdding: boolean;
   /** The page's latest write of the cart that the versioning has discarded, and when that was seen. */
   discarded?: { client?: string; value: Value | null; at_ms: number };
+  /** The page's acknowledged writes that the health check has found to be lost. */
+  lost?: readonly LostWrite[];
   /** Former members that may still hold data. The picture no longer draws them. */
   leavers: { name: string; isTransferring: boolean }[];
   /** A killed former member, if the key's remaining replicas cannot refill without it. */
@@ -264,7 +266,11 @@ function settingOf(facts: LiveFacts, { snap }: Cart): Setting {
     },
     mayHaveLost: ({ started_ms }) =>
       diskLostAt > started_ms && leavers.length === 0 && silent.length === 0,
-    reported: { versioning, unreported: [...silent, ...leavers].map(({ name }) => name) },
+    reported: {
+      versioning,
+      lost: facts.lost,
+      unreported: [...silent, ...leavers].map(({ name }) => name),
+    },
     isHandedOff,
     ending: isHandedOff && nodes.length <= SMALL_RING ? ADD_NODE : undefined,
   };

@@ -27,7 +27,7 @@ export interface Setting {
   /** Whether a disk was lost after this write, and the page knows what all other disks hold. */
   mayHaveLost(write: OpView): boolean;
   /** What an account cannot take from the snapshot of a live ring. */
-  reported?: Pick<Facts, 'unreported' | 'versioning'>;
+  reported?: Pick<Facts, 'lost' | 'unreported' | 'versioning'>;
   /** Whether a hinted replica of the cart was delivered, and nothing has happened since. */
   isHandedOff: boolean;
   /** What to offer once the story has been told. Absent until then. */

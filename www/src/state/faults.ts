@@ -56,6 +56,8 @@ export interface Fault {
   impairs: Phrase | null;
   /** Whether its node is down while it lasts. */
   stopsNode: boolean;
+  /** Whether it holds messages or writes back, so that they can still arrive. */
+  delays?: boolean;
 }
 
 /** A machine of the shop would saturate at the larger factor, and be avoided like a dead one. */
@@ -122,6 +124,7 @@ export const FAULTS = {
     },
     caused: ['paused'],
     began: ['stopped responding'],
+    delays: true,
     stopsNode: true,
   },
   erase: {
@@ -189,6 +192,7 @@ export const FAULTS = {
     caused: ['slowed down'],
     began: ['slowed down'],
     impairs: ['is slow', 'are slow'],
+    delays: true,
   },
   skew: {
     ...SIMULATED,
@@ -211,14 +215,21 @@ export const FAULTS = {
     ...OF_DISK,
     caused: ['slowed the disk of', 'slowed the disks of'],
     began: ['got a slow disk', 'got slow disks'],
+    delays: true,
   },
-  clog: { ...SIMULATED, caused: ['clogged the network'], began: ['became clogged'] },
-  message: { ...SIMULATED, caused: ['stopped a message'], began: ['stopped a message'] },
+  clog: { ...SIMULATED, caused: ['clogged the network'], began: ['became clogged'], delays: true },
+  message: {
+    ...SIMULATED,
+    caused: ['stopped a message'],
+    began: ['stopped a message'],
+    delays: true,
+  },
   latency: {
     ...OF_NETWORK,
     caused: ['changed the network’s latency'],
     began: ['changed its latency'],
     impairs: ['has a different latency'],
+    delays: true,
   },
   loss: {
     ...OF_NETWORK,

@@ -1,7 +1,8 @@
 /** Describes what the presenter screen shows besides the run, so that participants can show it. */
 
 import { SLIDE_CHARS_MAX, type Slide } from '../../../shared/room-texts';
-import { detourText, whatIfTitle } from '../../account/what-if';
+import { whatIfTitle } from '../../account/title';
+import { detourText } from '../../account/what-if';
 import type { App } from '../../state/app';
 import { plain, verdictOf } from '../../state/content/format';
 import { splitTitle } from '../../state/content/scenarios';
@@ -64,7 +65,7 @@ function stepOf({ run, ui, guide }: Deps): Slide['step'] {
   if (!isLesson || !step || ui.place.page) return undefined;
   if (detour) {
     const paragraphs = [detourText(run, detour)];
-    return { heading: whatIfTitle(detour.commands), paragraphs, hasPicture: true };
+    return { heading: whatIfTitle(run, detour.moves), paragraphs, hasPicture: true };
   }
   const { say, ask, quiz, recap, look, table, do: task } = step;
   const result = phase === 'over' && trace?.ending !== 'skipped' && task?.done;

@@ -1,10 +1,9 @@
 /** The first minute's own what-if: the coordinator of Ann's next write dies in the middle of it. */
 
-import type { Command } from '../../engine/actions';
+import { type Command, ROUNDING_MS } from '../../engine/actions';
 import { Cart } from '../../narrator/cart';
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
-import { ROUNDING_MS } from '../../state/detour-script';
 
 /** By then the coordinator has sent the write, and it is half way to the other replicas. */
 const MID_WRITE_MS = 20;

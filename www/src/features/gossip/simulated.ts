@@ -1,6 +1,6 @@
 /** Records gossip in a simulated run. A replay does that beside the run, so no digest changes. */
 
-import { changesMembership } from '../../engine/actions';
+import { changesMembership, ROUNDING_MS } from '../../engine/actions';
 import type { Question } from '../../engine/protocol';
 import type { GossipFaults, GossipTrace } from '../../engine/types';
 import type { App } from '../../state/app';
@@ -19,8 +19,6 @@ import { givenTurns, tintsOf, turnsOf } from '../../ui/ring/turns';
 
 /** A replay begins this much earlier than needed, to see the calls that are still under way. */
 const LEAD_MS = 2_000;
-/** The engine counts whole nanoseconds. */
-const ROUNDING_MS = 1e-5;
 /** A command takes effect just after the present, and moves the run there. */
 const COMMAND_MS = 0.01;
 

@@ -3,7 +3,8 @@
 import { expect, test, vi } from 'vitest';
 import { Rng } from '../../../shared/rng';
 import { flawsOf, keyFlaws, requestFlaws, truthOf } from '../../account/oracle.test-support';
-import { detourText, whatIfTitle } from '../../account/what-if';
+import { whatIfTitle } from '../../account/title';
+import { detourText } from '../../account/what-if';
 import { LESSONS } from '../../state/content/lessons';
 import { FAULTS } from '../../state/faults';
 import { clickOn } from '../../state/ways';
@@ -42,6 +43,7 @@ async function detour(app, { kind, node }, request, before) {
   const others = run.snap.ring.nodes.map(({ name }) => name).filter((name) => name !== node);
   const step = () => [run.kept, run.frame.digest, guide.reading, ui.selection, app.stored()];
   const was = structuredClone(step());
+  const isFutile = kind === 'kill' && run.snap.state.nodes[node].state === 'crashed';
   await actions.actAtOnce(FAULTS[kind].begin.commands([node], { others }));
   expect(ui.notice).toBe('');
   if (guide.detour.isRunning) await clickOn(app);
@@ -49,7 +51,8 @@ async function detour(app, { kind, node }, request, before) {
   const [text, now] = [detourText(run, guide.detour), await truthIn(app)];
   const followed = run.snap.ops.find(({ id }) => id === guide.detour.request);
   const where = `step ${guide.at + 1} at ${was[2].phase}, ${kind} ${node}: ${text}`;
-  expect(whatIfTitle(guide.detour.commands)).toBe(`What if ${node} ${TITLES[kind]}?`);
+  const title = isFutile ? 'What if…' : `What if ${node} ${TITLES[kind]}?`;
+  expect(whatIfTitle(run, guide.detour.moves)).toBe(title);
   const { state } = now.nodes.find(({ name }) => name === node);
   const isBroken = kind === 'cut' ? now.ring.cuts.length > 0 : state === 'crashed';
   expect(isBroken, `the fault lasts in ${where}`).toBe(true);

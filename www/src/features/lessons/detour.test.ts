@@ -2,7 +2,8 @@
 
 import { expect, test, vi } from 'vitest';
 import heldMessage from '../../../content/scenarios/held-message.json';
-import { detourText, whatIfTitle } from '../../account/what-if';
+import { whatIfTitle } from '../../account/title';
+import { detourText } from '../../account/what-if';
 import { verdictOf } from '../../state/content/format';
 import { LESSONS } from '../../state/content/lessons';
 import { storedAnswers } from '../../state/guide/done';
@@ -36,7 +37,7 @@ async function playing(number, step, at_ms) {
   const offers = () => detourOffers(app, guide.detour);
   const press = (label) =>
     actions.actAtOnce(offers().find((one) => one.label === label).commands).then(settle);
-  return { ...app, act, offers, press, title: () => whatIfTitle(guide.detour.commands) };
+  return { ...app, act, offers, press, title: () => whatIfTitle(run, guide.detour.moves) };
 }
 
 /** In lesson 1, step 3: A has sent Ann's write to B and C, and has no acknowledgement yet. */
@@ -133,6 +134,56 @@ test('an isolation outlasts the lesson’s heal, and the next read avoids that n
   expect(await press('Read the cart')).toMatch(/^Bob’s read returned “milk, eggs”/);
   await press('Reconnect A');
   expect([run.snap.ring.cuts, offers().length]).toEqual([[], 1]);
+});
+
+const isolate = (node) => ({ cut: { from: [node], to: [...'ABCDEF'.replace(node, '')] } });
+const slow = (node, factor) => ({ slow: { node, factor } });
+const HALVES = { cut: { from: [...'ABC'], to: [...'DEF'] } };
+
+test.each([
+  ['F is fast again', [slow('F', 20), slow('F', 1)]],
+  ['E is down, F is slow and D is cut off', [kill('E'), slow('F', 20), isolate('D')]],
+  ['you make these 4 changes', [kill('E'), slow('F', 20), isolate('D'), HALVES]],
+  [
+    'E is cut off and F is reconnected',
+    [isolate('E'), isolate('F'), { reconnect: { nodes: ['F'] } }],
+  ],
+  [
+    'F is cut off and one partition heals',
+    [HALVES, isolate('F'), { reconnect: { nodes: [...'ABC'] } }],
+  ],
+  ['the network heals', [HALVES, { reconnect: {} }]],
+  ['F is down', [kill('E'), { restart: { node: 'E' } }, kill('F')]],
+  ['E loses its disk', [kill('E'), { crash: { node: 'E', disk: 'lose' } }]],
+])('the title says what holds in the run: %s', async (clauses, commands) => {
+  const { act, title } = await playing(1, 3);
+  for (const command of commands) await act(command);
+  expect(title()).toBe(`What if ${clauses}?`);
+});
+
+test('a fault that was rewound is neither named nor offered for repair', async () => {
+  const { act, title, offers, run, guide, playback, session } = await playing(1, 3);
+  await act(kill('E'));
+  const { now } = run.frame;
+  await act({ get: { key: 'note', via: 'A' } });
+  await act(kill('F'));
+  await guide.detour.play();
+  await playback.seek(now);
+  await session.pull();
+  expect(title()).toBe('What if E is down?');
+  expect(offers().map(({ label }) => label)).not.toContain('Restart F');
+  await act(kill('C'));
+  expect(title()).toBe('What if E and C are down?');
+});
+
+test('a timeout is not blamed on a fault that had ended before the request', async () => {
+  const { act, run } = await playing(1, 3);
+  await act(kill('A'));
+  await act({ restart: { node: 'A' } });
+  await act({ get: { key: 'note', via: 'A' } });
+  for (const node of 'BCDEF') await act(kill(node));
+  const text = await act({ get: { key: run.snap.key.key, via: 'A' } });
+  expect(text).toMatch(/^The read timed out/);
 });
 
 test('a request to a dead node is rejected, and should go to another', async () => {

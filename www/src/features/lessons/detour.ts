@@ -4,23 +4,22 @@ import { html, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { ref } from 'lit/directives/ref.js';
 import { keyText } from '../../account/key';
-import { absenceOf, isReachable, replicasOf } from '../../account/reach';
-import { detourFacts, detourText, whatIfTitle } from '../../account/what-if';
-import { type Command, victimOf } from '../../engine/actions';
+import { isReachable, replicasOf } from '../../account/reach';
+import { whatIfTitle } from '../../account/title';
+import { detourFacts, detourText } from '../../account/what-if';
+import type { Command } from '../../engine/actions';
+import type { RunAction } from '../../engine/types';
+import { changesOf, lastingFaults, lastsAt } from '../../state/changes';
 import { tied } from '../../state/content/format';
-import { type Control, FAULTS } from '../../state/faults';
+import { faultOf } from '../../state/faults';
 import type { OpenDetour } from '../../state/guide/state';
+import { nodeHitBy } from '../../state/members';
 import { withNodeTags } from '../../ui/node-tag';
 import type { Deps } from './panel';
 import { revealed } from './question';
 
 /** A node's menu has the repairs of any further nodes. */
 const REPAIRS_MAX = 3;
-const UNDO: Record<string, Control> = {
-  down: FAULTS.kill.undo,
-  paused: FAULTS.pause.undo,
-  'cut off': FAULTS.cut.undo,
-};
 
 interface Offer {
   label: string;
@@ -33,11 +32,19 @@ export function detourOffers({ run }: Pick<Deps, 'run'>, detour: OpenDetour): Of
   if (!facts) return [];
   const { view, request, requests, snap } = facts;
   const awaited = view?.holders.flatMap(({ hint_for = -1 }) => run.nodeName(hint_for) || []) ?? [];
-  const broken = detour.commands.flatMap((command) => victimOf(command) ?? []);
-  const repairs = [...new Set([...awaited, ...broken])].flatMap((node) => {
-    const undo = UNDO[absenceOf(facts, node) ?? ''];
-    return undo ? { label: undo.label(node), commands: undo.commands([node]) } : [];
+  const { actions, ring } = snap;
+  const nodeOf = (fault: RunAction): string => nodeHitBy(fault, ring.nodes.length);
+  const now = run.frame.now;
+  const faults = [
+    ...actions.filter((it) => it.fault && lastsAt(it, now) && awaited.includes(nodeOf(it))),
+    ...lastingFaults(changesOf(actions, detour.moves), now),
+  ];
+  const undos = faults.flatMap((fault) => {
+    const undo = faultOf(fault)?.undo;
+    const nodes = nodeOf(fault) ? [nodeOf(fault)] : [];
+    return undo ? { label: undo.label(nodeOf(fault)), commands: undo.commands(nodes) } : [];
   });
+  const repairs = [...new Map(undos.map((it) => [it.label, it])).values()];
   const candidates = [
     ...(request?.via ? [request.via] : []),
     ...(view ? replicasOf(facts, view) : []),
@@ -54,7 +61,7 @@ export function detourOffers({ run }: Pick<Deps, 'run'>, detour: OpenDetour): Of
 }
 
 export function detourQuestion({ run }: Deps, detour: OpenDetour): TemplateResult {
-  return html`<h2 class="question" data-announce>${withNodeTags(run, whatIfTitle(detour.commands))}</h2>`;
+  return html`<h2 class="question" data-announce>${withNodeTags(run, whatIfTitle(run, detour.moves))}</h2>`;
 }
 
 export function detourAccount({ run }: Deps, detour: OpenDetour): unknown {

@@ -1,7 +1,8 @@
 /** What the speaker's window shows. It is loaded when that window opens. */
 
 import { html, nothing, render, type TemplateResult } from 'lit';
-import { detourText, whatIfTitle } from '../../account/what-if';
+import { whatIfTitle } from '../../account/title';
+import { detourText } from '../../account/what-if';
 import type { App } from '../../state/app';
 import { plain, type Step, verdictOf } from '../../state/content/format';
 import { partAfter } from '../../state/content/lecture';
@@ -98,7 +99,7 @@ function onScreen(app: Deps, step: Step): TemplateResult {
   const [{ detour }, slide] = [app.guide, slideOfLecture(app)];
   if (slide && !detour) return html`<p class="now">The lecture’s ${slide}.</p>`;
   if (detour)
-    return html`<h2>${whatIfTitle(detour.commands)}</h2><p class="now">${detourText(app.run, detour)}</p>`;
+    return html`<h2>${whatIfTitle(app.run, detour.moves)}</h2><p class="now">${detourText(app.run, detour)}</p>`;
   return html`<p class="now">${plain(step.say)}</p>${recap(step)}
     ${question(app, step)} ${task(step)}`;
 }

@@ -41,6 +41,7 @@ export function liveKeyRing(ring: LiveRing, commands: Commands): KeyRing {
         {
           versioning: (reports?.view?.settings?.versioning ?? 'dotted') as Versioning,
           requests: client.requests,
+          lost: ring.ledger.losses.lost,
           unreported: silent.map(({ name }) => name),
         },
       );

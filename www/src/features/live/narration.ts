@@ -110,6 +110,7 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
       : undefined,
     isAdding: ring.members.length > 0 && commands.isAdding,
     discarded: ring.ledger.losses.discarded.findLast(({ key }) => key === CART),
+    lost: ring.ledger.losses.lost,
     leavers: leaversOf(ring),
     awaitedLeaver: reports ? awaitedLeaverOf(reports, ring.members) : undefined,
     departure: ring.departure,

@@ -1,8 +1,8 @@
 /** A story, and what it needs to know of the moment at which the user asked for it. */
 
-import type { Command } from '../../engine/actions';
 import type { HealthReport, RunSettings } from '../../engine/types';
 import type { App } from '../../state/app';
+import type { ScriptEntry } from '../../state/content/format';
 import { isShop } from '../../state/shop/scenario';
 import { shoppersOf } from '../../state/shop/traffic';
 import type { Spotlight } from '../../state/ui-state';
@@ -41,7 +41,8 @@ export interface Branch {
   at: number;
   /** The number of the engine's forks, one for each fault so far. */
   depth: number;
-  commands: readonly Command[];
+  /** The visitor's commands, with their times. The scenario's script never has them. */
+  moves: readonly ScriptEntry[];
   real: { isInFlight: boolean; text: string };
 }
 

@@ -1,8 +1,10 @@
 /** Gives the account of a traced request, or of its key's copies, at a time that the run need not have reached. */
 
-import { accountOf } from '../../account/account';
+import { sentencesOf } from '../../account/account';
+import type { Sentences } from '../../account/sentences';
 import type { TrialQuestion } from '../../engine/protocol';
 import type {
+  HealthReport,
   KeyView,
   OpView,
   Ring,
@@ -24,7 +26,17 @@ export interface AccountQuery {
   node?: string;
 }
 
-type Answers = [unknown, OpView[], unknown, OpView[], KeyView, Ring, WorldState, RunAction[]];
+type Answers = [
+  unknown,
+  OpView[],
+  unknown,
+  OpView[],
+  KeyView,
+  Ring,
+  WorldState,
+  RunAction[],
+  HealthReport,
+];
 
 /** A trace has only the beginning of a long value, so a stored version stands in for its own. */
 function versionOf({ trace }: Facts, view: KeyView, number: number): Version[] {
@@ -80,7 +92,7 @@ export async function tracedAccount(
   session: Pick<Session, 'ask'>,
   facts: Facts,
   { at_ms, request, isInFlight, node }: AccountQuery,
-): Promise<string> {
+): Promise<Sentences> {
   const { trace, moment } = facts;
   const ended_ms = request?.outcome === 'failed' && isInFlight ? endOf(request) : at_ms;
   const questions: TrialQuestion[] = [
@@ -92,16 +104,18 @@ export async function tracedAccount(
     ['ring'],
     ['glance'],
     ['actions'],
+    ['healthReport'],
   ];
   const answers = await session.ask('peek', { from_ms: ended_ms, questions });
-  const [, failed, , ops, view, ring, state, actions] = answers as Answers;
+  const [, failed, , ops, view, ring, state, actions, health] = answers as Answers;
   const own = request && viewOf(facts, view, request, [...ops, ...failed]);
   const others = [...trace.versions.keys()].filter((one) => !request?.versions.includes(one));
-  return accountOf({
+  return sentencesOf({
     snap: { ring, state, actions },
     versioning: moment.config.versioning,
     keyName: moment.keyName(trace.key),
     view,
+    lost: health.lost,
     node,
     request: isInFlight ? own : undefined,
     requests: own ? [own] : [],

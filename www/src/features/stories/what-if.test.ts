@@ -181,16 +181,28 @@ test('faults add up, a step back undoes one, and a refused one changes nothing',
   await app.actions.act(restart('nobody'));
   expect(app.ui.notice).toContain('nobody');
   await Promise.all([app.actions.act(restart('E')), app.actions.act(isolate('H'))]);
-  expect(stories.story.title).toBe('What if H is cut off?');
+  expect(stories.story.title).toBe('What if E returns, I is down and H is cut off?');
   expect(app.run.snap.health.health.outstanding.down).toEqual(['F', 'I']);
   await player.move(-1);
-  expect([stories.story.title, app.run.snap.ring.cuts]).toEqual(['What if E returns?', []]);
+  expect([stories.story.title, app.run.snap.ring.cuts]).toEqual([
+    'What if E returns and I is down?',
+    [],
+  ]);
   for (const node of 'AB') await app.actions.act(kill(node));
-  expect(stories.story.title).toBe('What if A and B are down?');
+  expect(stories.story.title).toBe('What if E returns and I, A and B are down?');
   for (const node of 'CDJKL') await app.actions.act(kill(node));
   expect(app.ui.notice).toMatch(/at most 8 faults/);
   await stories.undoOffer().act();
   expect([stories.story, player.at, app.run.frame.digest]).toEqual([story, at, digest]);
+});
+
+test('what really happened stays the same after a second fault', async () => {
+  const { app, stories } = await sloppyWrite(/forwards/);
+  await app.actions.act(kill('G'));
+  const { reality } = stories.story.steps.at(-1);
+  await app.actions.act(kill('A'));
+  expect(reality).toMatch(/succeeded without E and F\. G stores it/);
+  expect(stories.story.steps.at(-1).reality).toBe(reality);
 });
 
 test('scripts, links and stored visits never see the fault of a what-if', async () => {

@@ -3,10 +3,12 @@
  * fork of the run, so the same request meets it, and the real run stays as it is.
  */
 
-import { whatIfTitle } from '../../account/what-if';
-import { type Command, victimOf } from '../../engine/actions';
+import { joined } from '../../account/sentences';
+import { whatIfTitle } from '../../account/title';
+import type { Command } from '../../engine/actions';
 import type { KeyTrace, TracedRequest } from '../../engine/types';
 import type { App } from '../../state/app';
+import { changesOf, latestNode } from '../../state/changes';
 import { endOf, Facts } from './facts';
 import type { Replayer } from './replayer';
 import { pictureOf, requestSteps } from './request-steps';
@@ -76,8 +78,7 @@ async function realityOf(app: Deps, replayer: Replayer, key: string, from: Step)
   const isInFlight = traced.at_ms > facts.moment.now;
   const account = await tracedAccount(app.session, facts, { ...traced, isInFlight });
   // What the client heard, and who stores the write. The story has told the rest.
-  const [first, second] = account.match(/(?:“.*?”|.)+?(?:\.(?= )|$)/gs) ?? [];
-  return { isInFlight, text: `${first}${second ?? ''}` };
+  return { isInFlight, text: account.required.slice(0, isInFlight ? 2 : 1).join(' ') };
 }
 
 /**
@@ -105,15 +106,18 @@ export async function whatIf(
     session.move('command', { json, further }),
   ]);
   if (!isWanted()) return null;
+  const moves = [
+    ...(branch?.moves ?? []),
+    ...commands.map((it) => ({ ...it, at_ms: run.frame.now })),
+  ];
+  const title = whatIfTitle(run, moves);
+  const node = latestNode(changesOf(run.actions, moves), moves, run.snap?.ring.nodes.length ?? 0);
   const { facts, request, at_ms } = await traceOn(app, replayer, key, from);
   const { now } = facts.moment;
   const { isInFlight } = real;
-  const node = commands.map(victimOf).at(-1);
   const account = await tracedAccount(session, facts, { at_ms, request, isInFlight, node });
   if (!isWanted()) return null;
 
-  const all = [...(branch?.commands ?? []), ...commands];
-  const title = whatIfTitle(all);
   const cast = [...(from.spotlight.cast ?? []), ...(node ? [run.nodeIndex(node)] : [])];
   const pictured = (ms: number, text: string): Step =>
     step(ms, text, { ...(request && isInFlight && pictureOf(facts, request, ms)), cast });
@@ -125,7 +129,7 @@ export async function whatIf(
         ...requestSteps(facts, request, at_ms).filter((it) => it.at_ms > now),
       ]
     : [];
-  const ending = { ...pictured(goesOn ? at_ms : now, account), reality: real.text };
+  const ending = { ...pictured(goesOn ? at_ms : now, joined(account)), reality: real.text };
   const shown = facts.copiesAt(now).flatMap(({ versions }) => versions);
   const sequel = staged(facts, { title, key, steps: [...steps, ending] }, shown).steps;
   return {
@@ -135,6 +139,6 @@ export async function whatIf(
       ...story.steps.slice(0, at + 1),
       ...sequel.map((one) => ({ ...one, request: from.request })),
     ],
-    branch: { origin: story, at, depth, commands: all, real },
+    branch: { origin: story, at, depth, moves, real },
   };
 }

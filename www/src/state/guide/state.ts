@@ -1,7 +1,7 @@
 /** Where a reader stands in a guide. Only `Transitions` moves it from phase to phase. */
 
 import type { Command } from '../../engine/actions';
-import { isList, isTimed, type Step } from '../content/format';
+import { isList, isTimed, type ScriptEntry, type Step } from '../content/format';
 import type { ScenarioJson } from '../content/scenarios';
 import { lessonIdOf, OWN, type Subject } from '../content/subject';
 import type { Attempt } from './attempt';
@@ -11,8 +11,8 @@ import type { Reading, Suspended, Trace } from './reading';
 
 /** The visitor has left a step for a what-if. `state/detour.ts` implements it. */
 export interface OpenDetour {
-  /** The visitor's commands, oldest first. */
-  readonly commands: readonly Command[];
+  /** The visitor's entries in the run's script, up to the present. */
+  readonly moves: readonly ScriptEntry[];
   /** The request that the account is about; empty if it is about the key or the node. */
   readonly request: string;
   /** The node of the latest command, if it had just one. */
