@@ -7,13 +7,18 @@ import { Trouble } from './trouble.mjs';
 /** @type {string[]} */
 const omissions = [];
 
+/** The result of a part that has checked nothing. It is no failure, but its row gets no tick. */
+export const SKIPPED = Symbol('skipped');
+
 /**
  * Reports a check that cannot run on this machine, now and again in the summary.
  * @param {string} reason
+ * @returns {typeof SKIPPED} For a part to return, if that check was all its work.
  */
 export function skip(reason) {
   omissions.push(reason);
   console.log(`– skipped: ${reason}`);
+  return SKIPPED;
 }
 
 /**
@@ -25,13 +30,15 @@ export async function runParts(parts) {
   for (const [name, work, { needed = false, note = () => '' } = {}] of parts) {
     heading(name);
     const began = performance.now();
-    const code = await attempt(work);
-    rows.push({ name, code, seconds: (performance.now() - began) / 1000, remark: note() });
+    const result = await attempt(work);
+    const code = result === SKIPPED ? 0 : result;
+    const mark = result === SKIPPED ? '–' : code === 0 ? '✓' : '✕';
+    rows.push({ name, code, mark, seconds: (performance.now() - began) / 1000, remark: note() });
     if (needed && code !== 0) break;
   }
   heading('Summary');
-  for (const { name, code, seconds, remark } of rows) {
-    const row = `${code === 0 ? '✓' : '✕'} ${name.padEnd(24)} ${duration(seconds).padStart(12)}`;
+  for (const { name, mark, seconds, remark } of rows) {
+    const row = `${mark} ${name.padEnd(24)} ${duration(seconds).padStart(12)}`;
     console.log(`${row}  ${remark}`.trimEnd());
   }
   const failed = rows.filter((row) => row.code !== 0).map((row) => row.name);

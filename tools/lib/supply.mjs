@@ -16,35 +16,58 @@ const KEPT = ['bans', 'licenses', 'sources'];
 const BUILD_TOOLS = ['vite', '@11ty/eleventy'];
 const FAILING_SEVERITIES = ['high', 'critical'];
 
-/** @param {{ offline: boolean }} options */
-export async function cargoDeny({ offline }) {
-  if (!(await provisionCargoTool('cargo-deny'))) {
+/** `--frozen` reads the database that has just been fetched. */
+const CHECK_ADVISORIES = ['deny', '--frozen', 'check', 'advisories'];
+const FETCH_ADVISORIES = ['deny', 'fetch', 'db'];
+
+/**
+ * Returns the audits as parts of a run.
+ * @param {{ offline: boolean }} options
+ * @returns {[name: string, work: () => Promise<number | symbol>][]}
+ */
+export function audits(options) {
+  // npm keeps an `--offline` that no `--` precedes. Its audit then asks nobody, and finds nothing.
+  const offline =
+    options.offline || capture('npm', ['config', 'get', 'offline']).out.trim() === 'true';
+  /** @type {Promise<unknown> | undefined} */
+  let cargoDeny;
+  /** @type {(work: (env: { PATH: string }) => Promise<number | symbol>) => () => Promise<number | symbol>} */
+  const withCargoDeny = (work) => async () => {
+    cargoDeny ??= provisionCargoTool('cargo-deny');
+    if (await cargoDeny) return work({ PATH: pathWith() });
     const line = `cargo install cargo-deny --version ${VERSIONS['cargo-deny']} --locked`;
-    skip(`cargo-deny is not installed (${line})`);
-    return 0;
-  }
-  const env = { PATH: pathWith() };
-  const kept = await status('cargo', ['deny', '--locked', 'check', ...KEPT], { env });
-  if (offline) {
-    skip('the RustSec advisories, because of --offline');
-    return kept;
-  }
-  if (!capture('cargo', ['deny', 'fetch', 'db'], { env }).ok) {
-    skip('the RustSec advisory database is unreachable.');
-    return kept;
-  }
-  const known = await status('cargo', ['deny', 'check', '--disable-fetch', 'advisories'], { env });
-  return kept || known;
+    return skip(`cargo-deny is not installed (${line})`);
+  };
+  return [
+    [
+      'cargo deny',
+      withCargoDeny((env) => status('cargo', ['deny', '--locked', 'check', ...KEPT], { env })),
+    ],
+    ['RustSec advisories', withCargoDeny((env) => rustAudit(offline, env))],
+    ['npm audit', async () => npmAudit(offline)],
+  ];
 }
 
-/** @param {{ offline: boolean }} options */
-export async function npmAudit({ offline }) {
-  if (offline) {
-    skip('npm’s advisories, because of --offline');
-    return 0;
+/** @type {(offline: boolean, env: { PATH: string }) => Promise<number | symbol>} */
+async function rustAudit(offline, env) {
+  // With `--help` it only parses them, so a run without a network notices a removed flag too.
+  for (const args of [FETCH_ADVISORIES, CHECK_ADVISORIES]) {
+    const { ok, err } = capture('cargo', [...args, '--help'], { env });
+    if (!ok) throw new Trouble(`cargo ${args.join(' ')} is not accepted: ${err.trim()}`);
   }
+  if (offline) return skip('the RustSec advisories, because of --offline');
+  if (!capture('cargo', FETCH_ADVISORIES, { env }).ok) {
+    return skip('the RustSec advisory database is unreachable.');
+  }
+  return status('cargo', CHECK_ADVISORIES, { env });
+}
+
+/** @param {boolean} offline */
+function npmAudit(offline) {
+  if (offline) return skip('npm’s advisories, because of --offline');
   const { packages } = JSON.parse(readFileSync(inRoot('package-lock.json'), 'utf8'));
   const verdict = readAudit(capture('npm', ['audit', '--json']).out, shippedPaths(packages));
+  if (verdict.skipped) return skip(verdict.skipped);
   console.log(verdict.text);
   return verdict.code;
 }
@@ -96,7 +119,7 @@ export function readAudit(out, shipped) {
   }
   if (!report.metadata?.vulnerabilities) {
     const why = report.message ?? report.error?.summary ?? 'no reason given';
-    return { code: 0, text: `– skipped: npm’s advisory database is unreachable: ${why}` };
+    return { skipped: `npm’s advisory database is unreachable: ${why}` };
   }
   /** @type {Finding[]} */
   const findings = Object.values(report.vulnerabilities);
