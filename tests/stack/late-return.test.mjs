@@ -3,6 +3,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { bytesOf, DEFAULTS, direct } from './clients.mjs';
 import { askHealth } from './health.mjs';
+import { NO_LIMITS } from './limits.mjs';
 import { ring, runCase } from './run.mjs';
 import { loadModule } from './world.mjs';
 import { firewall } from './zone-loss.mjs';
@@ -132,16 +133,20 @@ async function fillWithHints({ world, oracle }) {
   expect(d.status().hints).toBeGreaterThan(0);
 }
 
-/** Deletes every key, and waits until the ring accepts old versions of them again. */
-async function deleteAndCollect(world) {
+async function deleteKeys(world) {
   const [a] = world.machines;
   await world.scheduler.pass(15_000);
   await each(world, async (key) => {
     const { context } = await direct(a)({ kind: 'get', key, r: 3 });
     await a.thread.run(() => a.host.delete(bytesOf(key), { ...DEFAULTS, context }));
   });
+}
+
+/** Deletes every key, and waits until the ring accepts old versions of them again. */
+async function deleteAndCollect(world) {
+  await deleteKeys(world);
   await world.scheduler.pass(LONG_MS);
-  expect(a.status().keys).toBe(0);
+  expect(world.machines[0].status().keys).toBe(0);
 }
 
 const hasLeft = (machine) => machine.status() && machine.status().membership !== 'member';
@@ -277,3 +282,76 @@ test('a node that was given up in time, and is then suspended, still hands over 
     await world.scheduler.pass(15_000);
     expect(await readable(world)).toEqual(KEYS);
   }));
+
+/** Each keeps C from accepting D's data, although all members are up, and returns what ends that. */
+const OBSTACLES = {
+  // Behind a firewall, another member would relay the packets.
+  'unreachable from it'({ network }) {
+    network.loss = { percent: 100, names: ['C', 'D'] };
+    return () => (network.loss = null);
+  },
+  full({ limits, machines: [, , c] }) {
+    limits.peerOf(c).setLimits(NO_LIMITS.siblings, 1, NO_LIMITS.hints);
+    return () => limits.makeRoom(c);
+  },
+};
+
+/** Removes D, which returns in time, with writes that no other node has. C accepts none of them. */
+async function blockHandover({ world, oracle }, obstacle) {
+  const { scheduler } = world;
+  const [a, , , d] = world.machines;
+  await fill(world);
+  await scheduler.pass(500);
+  const reconnect = await firewall(world, (...pair) => pair.includes(d));
+  await scheduler.pass(12_000);
+  const put = (_, i) => direct(d)({ kind: 'put', key: `only-on-d-${i}`, value: 'v' });
+  await scheduler.settle(Promise.all(Array.from({ length: 200 }, put)));
+  oracle.stop(d);
+  reconnect();
+  await force(world, d);
+  await scheduler.until(() => a.status().moving_partitions === 0, 8_000);
+  const unblock = OBSTACLES[obstacle](world);
+  d.start();
+  return unblock;
+}
+
+// Operations states this limit, and the remedy, under "If a removed node returns".
+test.each(Object.keys(OBSTACLES).flatMap((it) => [true, false].map((is) => [it, is])))(
+  'a removed node that waits long for a replica that is %s revives keys unless it is restarted: %s',
+  (obstacle, isRestarted) =>
+    runCase(ring(4, { modes, quorum: [3, 2, 1] }), async (run) => {
+      const { world, oracle } = run;
+      const [a, , , d] = world.machines;
+      const unblock = await blockHandover(run, obstacle);
+      await deleteKeys(world);
+      await world.scheduler.pass(LONG_MS);
+      expect(KEYS.filter((key) => key in world.limits.stateOf(a).keys)).toEqual([]);
+      expect(d.status()).toMatchObject({ membership: 'leaving', is_withholding: false });
+      if (isRestarted) {
+        oracle.stop(d);
+        d.start();
+      }
+      unblock();
+      await world.scheduler.pass(30_000);
+      expect((await readable(world)).length > 0).toBe(!isRestarted);
+      expect(d.status().is_withholding).toBe(isRestarted);
+    }),
+);
+
+test.each(Object.keys(OBSTACLES))(
+  'a node that is removed while it runs revives no key, although a replica is %s for long',
+  (obstacle) =>
+    runCase(ring(4, { modes }), async ({ world }) => {
+      const d = world.machines[3];
+      await fill(world);
+      await world.scheduler.pass(500);
+      const unblock = OBSTACLES[obstacle](world);
+      await force(world, d);
+      await deleteKeys(world);
+      await world.scheduler.pass(LONG_MS);
+      expect(d.status().membership).toBe('leaving');
+      unblock();
+      await world.scheduler.pass(30_000);
+      expect([await readable(world), d.status().membership]).toEqual([[], 'removed']);
+    }),
+);
