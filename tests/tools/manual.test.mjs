@@ -106,3 +106,20 @@ test('no page introduces a term of the glossary in italics, as if to define it a
     .match(/(?<=^### ).*/gm);
   check(/(?<!\*)\*(\w[\w -]*?)s?\*(?!\*)/g, (term) => !terms.includes(term.toLowerCase()), prose);
 });
+
+test('the README stays under 780 words', () => {
+  const words = read('README.md').match(/\S+/g).length;
+  assert.ok(words < 780, `${words} words`);
+});
+
+test('the README gives the lines of the node, without its tests, to the nearest thousand', () => {
+  const thousandsIn = (...folders) => {
+    const files = folders.flatMap((folder) => filesUnder(folder, '.rs'));
+    const code = files
+      .filter((path) => !path.includes('tests'))
+      .map((path) => read(path).split(/^#\[cfg\(test\)\]\nmod \w+ \{/m)[0]);
+    return `${Math.round(code.join('').split('\n').length / 1000)},000`;
+  };
+  const [, ...stated] = /about ([\d,]+) lines, on ([\d,]+) of/.exec(read('README.md'));
+  assert.deepEqual(stated, [thousandsIn('src/node'), thousandsIn('src/data', 'src/protocol')]);
+});
