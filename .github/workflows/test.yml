@@ -47,7 +47,7 @@ jobs:
       # The oldest supported Node.
       image: node:20.19-bookworm
       options: --init --shm-size=2g
-    # A run takes about 40 minutes with the cache. One that times out saves no cache for the next.
+    # docs/contributing/testing.md has the duration. A run that times out saves no cache.
     timeout-minutes: 120
     env:
       CARGO_HOME: /cache/cargo

@@ -1,4 +1,5 @@
 // Writes and hinted handoff on Node processes, as ratios to the program of another release.
+// `--baseline` names the other clone's `target/edge/node.mjs`. The median ratio varies by about 4%.
 
 import { Trouble } from '../../tools/lib/trouble.mjs';
 import { Member, nodeProgram } from '../edge/support/members.mjs';

@@ -1,4 +1,7 @@
 // What three Durable Objects would cost on Cloudflare, counted on a local workerd.
+// It counts requests, which include alarms, and rows for five minutes, and scales them to a day.
+// It omits sockets without the secret: those wake no node, but one object is billed until their
+// handshake times out.
 
 import { bundleNode, bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
 import { dist } from '../../tools/lib/paths.mjs';

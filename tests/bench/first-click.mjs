@@ -1,4 +1,5 @@
 // The time to the first click on a slow mobile link, as a ratio to the site of another release.
+// `--baseline` names the other clone's `dist/`.
 
 import { existsSync } from 'node:fs';
 import { Trouble } from '../../tools/lib/trouble.mjs';

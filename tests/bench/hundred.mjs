@@ -1,5 +1,7 @@
 // How long the shop of 102 real nodes takes to start, and what it then costs, as ratios to the site
 // of another release. `--nodes` chooses another size. Linux only.
+// In a private window, which the benchmarks use, each read of a journal's file waits for the
+// browser's process. Even a journal without keys is scrubbed every ten seconds, so workers wait.
 
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';

@@ -1,4 +1,5 @@
 // The live ring's start, its cost at rest, and what an observer costs under load. Linux only.
+// The load is 16 clients, in ten turns of five seconds. The ratios vary by about 5%.
 
 import { runnerImport } from 'vite';
 import { inRoot } from '../../tools/lib/paths.mjs';

@@ -1,5 +1,6 @@
 // The standard workloads in this simulator and in programs of others (`tests/bench/peers`), in
 // turn, so that all of them meet the same machine.
+// W1 says nothing about turmoil, which runs every host in every virtual millisecond, even when idle.
 
 import { readFileSync } from 'node:fs';
 import { cpus, machine, release, type } from 'node:os';

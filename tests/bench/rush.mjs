@@ -1,4 +1,5 @@
 // What a rush on 24 nodes costs: its frames, its table, its stories, and its memory.
+// The memory is that after 90 virtual minutes, of which ten are a rush.
 
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';

@@ -1,4 +1,6 @@
 // What Explore's shop costs: its frames, its health, the table of designs, stories, and a run of 90 minutes.
+// The table replays about a minute under six designs. The long run is the page's module under Node,
+// with a kill every five virtual minutes.
 
 import { readFileSync } from 'node:fs';
 import { pathToFileURL } from 'node:url';

@@ -38,7 +38,10 @@ export const STRICT_WEBKIT = {
   JSC_useWasmLLInt: 'false',
 };
 
-/** The unit tests are short, so optimising them takes longer than it saves. */
+/**
+ * The unit tests are short, so optimising them takes longer than it saves. A direct `wasm-pack test`
+ * optimises: Cargo has no profile for one target, and the native tests and the modules need it.
+ */
 const UNOPTIMISED = '--config=profile.dev.opt-level=0';
 
 const RUNNER_ENV = {

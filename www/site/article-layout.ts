@@ -2,6 +2,9 @@
  * The HTML of the article. In its Markdown, `##` begins a section and `###` a fold. The comment
  * `<!-- figure: NAME STAGE -->` puts a figure into the section, and the next paragraph says what to try.
  * A bold letter is a node, and gets that node's colour.
+ *
+ * Learners rarely search for the text's own words, so a comment `<!-- answers: … -->` before a
+ * paragraph lists questions that should find it. Add one when a search misses.
  */
 
 import glossary from '../content/glossary.json' with { type: 'json' };

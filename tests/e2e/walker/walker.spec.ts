@@ -1,6 +1,6 @@
 /**
- * A seeded user wanders through the whole page. docs/contributing/writing-tests.md says how to run
- * more seeds.
+ * A seeded user wanders through the whole page. `WALKS=1..100` runs more seeds, `WALK_SHRINK=1`
+ * shrinks a failure, and `WALK_SKIP=header,reach` omits checks.
  */
 
 import { expect, test } from '@playwright/test';

@@ -1,4 +1,9 @@
-/** Keeps the second press of a double click or a double tap from going on, or from answering. */
+/**
+ * Keeps the second press of a double click or a double tap from going on, or from answering.
+ *
+ * It passes only if the first has left the same control under it. Give `data-once` to a control that
+ * must not repeat even then, and `data-stepper` to a main button that must.
+ */
 
 /** Safari counts no taps, so a second one is recognised by its time and its distance. */
 const DOUBLE_TAP_MS = 500;

@@ -251,6 +251,7 @@ export class JournalFile implements Journal {
     this.#isDoubtful = true;
     syncFolder(this.#folder);
     // Windows cannot flush a folder. Flushing the file also flushes its name there.
+    // That has not been tested against a power failure.
     if (process.platform === 'win32') await fresh.sync();
     this.#isDoubtful = false;
   }

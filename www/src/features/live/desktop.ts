@@ -69,7 +69,8 @@ export function sharesStorage(frame: Window): boolean {
 
 /**
  * Safari's `display-mode` does not show that its window is in full screen, so its size must. That
- * also counts a window that covers all but the menu bar, because it can have the same size.
+ * also counts a window that covers all but the menu bar, because it can have the same size, and every
+ * private window, which reports its own size as the screen's.
  */
 function isSafariInFullScreen(): boolean {
   const isSafari = navigator.vendor === 'Apple Computer, Inc.' && navigator.platform === 'MacIntel';

@@ -8,6 +8,9 @@
  *
  * A released packet arrives at once, and its arrow takes longer. What its receiver then reports is
  * shown when the arrow lands. A fault makes the arrows land first, so it falls between two hops.
+ *
+ * The request goes on in real time if the page is hidden, the form or a script is used, or one of
+ * `BREAKS` happens.
  */
 
 import { StoppableClock, type Timers } from '../../../shared/host/clock';
