@@ -9,8 +9,10 @@ import { consequences, holdersText } from './placement';
 import { replicasOf } from './reach';
 import type { Sentences } from './sentences';
 
-export const keyText = ({ keyName }: Facts): string =>
-  /^cart[:-]/.test(keyName) ? 'the cart' : shortened(keyName);
+export const isCart = ({ keyName }: Facts): boolean => /^cart[:-]/.test(keyName);
+
+export const keyText = (facts: Facts): string =>
+  isCart(facts) ? 'the cart' : shortened(facts.keyName);
 
 /** Says who stores the versions that no other supersedes. */
 export function newestText(facts: Facts, view: KeyView): string {

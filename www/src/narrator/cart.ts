@@ -22,10 +22,18 @@ const valuesOf = (versions: readonly Version[]): string[] =>
     .map(({ value }) => valueText(value).slice(0, COMPARED_CHARS))
     .sort();
 
-const itemsOf = (op: OpView | undefined): string[] =>
-  merged(op?.versions ?? [])
-    .split(', ')
-    .filter(Boolean);
+export const itemsIn = (versions: readonly Version[] = []): string[] =>
+  merged(versions).split(', ').filter(Boolean);
+
+/** Returns an item that is neither in a cart nor among `others`. */
+export function nextItem(cart: readonly string[], others: readonly string[] = []): string {
+  const taken = [...cart, ...others];
+  let item = ITEMS.find((one) => !taken.includes(one));
+  for (let number = cart.length + 1; !item || taken.includes(item); number++) {
+    item = `item ${number}`;
+  }
+  return item;
+}
 
 export class Cart {
   readonly snap: Snapshot;
@@ -158,16 +166,12 @@ export class Cart {
   addConcurrently(via: string): Action {
     const write = this.own.find(({ kind }) => kind === 'put');
     const before = this.own.find(({ id }) => id === write?.context);
-    return this.#write(BOB, via, before, itemsOf(write));
+    return this.#write(BOB, via, before, itemsIn(write?.versions));
   }
 
   #write(client: string, via: string, seen: OpView | undefined, others: string[]): Action {
-    const cart = itemsOf(seen);
-    const taken = [...cart, ...others];
-    let item = ITEMS.find((one) => !taken.includes(one));
-    for (let number = cart.length + 1; !item || taken.includes(item); number++) {
-      item = `item ${number}`;
-    }
+    const cart = itemsIn(seen?.versions);
+    const item = nextItem(cart, others);
     const value = [...cart, item].join(', ');
     const put = { as: this.#nextName(client), key: CART, value, via, context: seen?.id };
     return { do: 'add', client, item, command: { put } };

@@ -2,8 +2,6 @@
 
 import { expect, test, vi } from 'vitest';
 import heldMessage from '../../../content/scenarios/held-message.json';
-import { whatIfTitle } from '../../account/title';
-import { detourText } from '../../account/what-if';
 import { verdictOf } from '../../state/content/format';
 import { LESSONS } from '../../state/content/lessons';
 import { storedAnswers } from '../../state/guide/done';
@@ -11,8 +9,7 @@ import { demonstrationOf, rehearsalOf } from '../../state/guide/solution';
 import { runOf } from '../../state/share';
 import { clickOn } from '../../state/ways';
 import { quorumOf } from '../../ui/ring/focus';
-import { detourOffers } from './detour';
-import { openLesson } from './lesson.test-support';
+import { HALVES, isolate, kill, playing, slow } from './detour.test-support';
 
 vi.stubGlobal('dynamoAnimations', 'hold');
 
@@ -20,25 +17,6 @@ const SOLUTIONS = import.meta.glob('../../../../tests/fixtures/solutions/[0-9][0
   eager: true,
   import: 'default',
 });
-const kill = (node) => ({ crash: { node } });
-
-/** Opens a step, answers its question, and plays it up to `at_ms`. */
-async function playing(number, step, at_ms) {
-  const app = await openLesson(number, step - 1);
-  const { run, guide, actions, playback, session } = app;
-  if (at_ms) await guide.choose(1);
-  while (at_ms && run.frame.now < at_ms) await playback.advance(at_ms);
-  await session.pull();
-  const settle = async () => {
-    if (guide.detour.isRunning) await guide.detour.next();
-    return detourText(run, guide.detour);
-  };
-  const act = (command) => actions.act(command).then(settle);
-  const offers = () => detourOffers(app, guide.detour);
-  const press = (label) =>
-    actions.actAtOnce(offers().find((one) => one.label === label).commands).then(settle);
-  return { ...app, act, offers, press, title: () => whatIfTitle(run, guide.detour.moves) };
-}
 
 /** In lesson 1, step 3: A has sent Ann's write to B and C, and has no acknowledgement yet. */
 async function midWrite() {
@@ -57,6 +35,7 @@ test('after the coordinator dies in mid-write, a read finds the write, and the s
   expect([title(), ...offers().map(({ label }) => label)]).toEqual([
     'What if A is down?',
     'Read the cart',
+    'Read, then retry',
     'Restart A',
   ]);
   expect(await press('Read the cart')).toMatch(
@@ -107,7 +86,12 @@ test('a restart shows the hint return, and none of the lesson’s later entries 
 test('the owner of a stranded hint can be restarted too', async () => {
   const { act, press, offers } = await playing(3, 1);
   expect(await act(kill('D'))).toContain('D is down, so the hint cannot reach C');
-  expect(offers().map(({ label }) => label)).toEqual(['Read the cart', 'Restart C', 'Restart D']);
+  expect(offers().map(({ label }) => label)).toEqual([
+    'Read the cart',
+    'Add jam',
+    'Restart C',
+    'Restart D',
+  ]);
   await press('Restart D');
   expect(await press('Restart C')).toBe('A, B and C store the newest version of the cart.');
 });
@@ -133,12 +117,8 @@ test('an isolation outlasts the lesson’s heal, and the next read avoids that n
   );
   expect(await press('Read the cart')).toMatch(/^Bob’s read returned “milk, eggs”/);
   await press('Reconnect A');
-  expect([run.snap.ring.cuts, offers().length]).toEqual([[], 1]);
+  expect([run.snap.ring.cuts, offers().length]).toEqual([[], 2]);
 });
-
-const isolate = (node) => ({ cut: { from: [node], to: [...'ABCDEF'.replace(node, '')] } });
-const slow = (node, factor) => ({ slow: { node, factor } });
-const HALVES = { cut: { from: [...'ABC'], to: [...'DEF'] } };
 
 test.each([
   ['F is fast again', [slow('F', 20), slow('F', 1)]],
