@@ -110,7 +110,7 @@ test('a search leads to a step, whose missed question can be revised and shared'
   await button(page, /^Course:/).click();
   await button(page, /^Revise 1 question/).click();
   await button(page, /purpose of seed nodes.*step 9/).click();
-  await button(page, /They keep the ring/).click();
+  await button(page, /They make separate rings/).click();
   await expect(lesson(page)).toContainText('Correct.');
   await page.goBack();
   await expect(page.getByRole('dialog', { name: 'What to revise' })).not.toContainText(

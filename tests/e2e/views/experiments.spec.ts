@@ -47,7 +47,7 @@ test('three to thirty machines serve nearly in proportion, in a table and a char
   expect(heights).toHaveLength(10);
   expect(heights).toEqual([...heights].sort((a, b) => a - b));
   await expect(panel.locator('.chart')).toContainText(/nearly linear: \d{3} per machine/);
-  await expect(panel).toContainText('most requests pay for that hop');
+  await expect(panel).toContainText('most requests pay that price');
 });
 
 test('an experiment can be cancelled and gone on with, and the ring plays meanwhile', async ({

@@ -128,7 +128,7 @@ function told(rows: readonly Growth[]): string {
   if (!first || !last || first.machines > 3 || last.machines < BEND) return '';
   const [few, many] = [first.inputs_per_op.toFixed(1), last.inputs_per_op.toFixed(1)];
   return `With three machines, each is a replica of every key, and a request costs ${few} messages.
-    In a larger ring, the node that receives a request is less often a replica and must forward it:
-    with ${last.machines} machines it costs ${many}. From about ${BEND} machines on, most requests
-    pay for that hop, so the line is straight but less steep.`;
+    In a larger ring, the node that receives a request is less often a replica: it forwards a write,
+    and has no copy of its own to read. With ${last.machines} machines a request costs ${many}. From about
+    ${BEND} machines on, most requests pay that price, so the line is straight but less steep.`;
 }

@@ -86,6 +86,7 @@ const LESSON_WITH_LAB = 6;
 const LESSON_WITH_STRESS_TEST = 7;
 /** These follow a failure or a removal with one key. The shop shows it with all keys. */
 const LESSONS_WITH_SHOP = [2, 3, 8, 11];
+const LESSON_ON_SLOPPY_QUORUMS = 2;
 const LESSON_ON_JOINS = 9;
 const LESSON_ON_ZONES = 16;
 /** These are about quorums or network partitions. The table shows what each choice costs. */
@@ -118,7 +119,11 @@ function offers(app: Deps): TemplateResult | typeof nothing {
     >Explore: add nodes in a holiday rush</button>`;
   const gossip = html`<button class="btn" @click=${ui.link({ ...TO_SHOP, view: '', story: gossipBookmark() })}
     >Explore: follow a heartbeat as gossip spreads it</button>`;
+  const allHealthy = html`<button class="btn"
+    @click=${ui.link({ subject: { kind: 'scenario', id: 'every-healthy-node' } })}
+    >Example: when a write goes to all healthy nodes</button>`;
   return html`<div class="offers">${[...LESSONS_WITH_SHOP, LESSON_ON_ZONES].includes(number) ? shop : nothing}
+    ${number === LESSON_ON_SLOPPY_QUORUMS ? allHealthy : nothing}
     ${LESSONS_ON_GOSSIP.includes(number) ? gossip : nothing}
     ${number === LESSON_ON_JOINS ? rush : nothing}
     ${LESSONS_WITH_DESIGNS.includes(number) ? designs : nothing}

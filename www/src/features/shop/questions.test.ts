@@ -53,7 +53,7 @@ test('the holders of hints are those of the story', () => {
     to: 3 - i,
   }));
   expect(answer('write', {}, { spotlight: { paths } })).toBe(
-    'Other nodes of the ring: This write’s copies went to A and C, as hinted replicas. That is a sloppy quorum.',
+    'Other nodes: This write’s copies went to A and C, as hinted replicas. That is a sloppy quorum.',
   );
   expect(answer('write', {}, { spotlight: { paths: paths.slice(0, 1) } })).toBeUndefined();
 });
@@ -71,7 +71,7 @@ test('detection counts the timeouts within four seconds of F’s kill', () => {
 test.each([
   [4, 3, 2, 1, 'From fallback nodes'],
   [3, 4, 2, 4, 'By read repair'],
-  [2, 3, 4, 1, 'By Merkle trees'],
+  [2, 3, 4, 1, 'By comparing Merkle trees'],
   [4, 4, 2, 1, 'None'],
   [4, 3, 2, 5, 'None'],
 ])(

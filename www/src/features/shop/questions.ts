@@ -126,7 +126,7 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
   },
   write: {
     text: 'Who stores the copies of a write that are meant for E and F?',
-    choices: ['Nobody', 'The shopper’s browser', 'Other nodes of the ring'],
+    choices: ['Nobody', 'The shopper’s browser', 'Other nodes'],
     label: 'Watch a sloppy write',
     duration_ms: 10_000,
     picture: {
@@ -149,7 +149,7 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
   },
   detection: {
     text: 'How did the others find out that F is down?',
-    choices: ['Each noticed by itself', 'A monitor told them', 'They voted'],
+    choices: ['Each noticed by itself', 'A central monitor told them', 'They voted'],
     label: 'Who noticed?',
     duration_ms: 0,
     picture: newsPicture('F', 'fault', NOTICED_MS),
@@ -168,7 +168,7 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
   },
   recovery: {
     text: 'When E and F restart, how do they get most of the writes that they missed?',
-    choices: ['By read repair', 'From fallback nodes', 'By Merkle trees'],
+    choices: ['By read repair', 'From fallback nodes', 'By comparing Merkle trees'],
     label: 'Restart E and F',
     commands: restart.commands(['E', 'F']),
     duration_ms: HANDOFF_MS,
