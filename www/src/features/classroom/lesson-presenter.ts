@@ -198,8 +198,7 @@ class LessonPresenter implements Classroom {
   #hideCode = (): void => this.#presenter.update({ isCodeShown: false });
 
   #voteAgain = (): void => {
-    if (this.#polls.stage === 'done') this.#polls.follow(this.#question);
-    else this.#polls.openRound();
+    this.#polls.voteAgain(this.#question);
     this.#presenter.update();
   };
 
@@ -234,7 +233,8 @@ class LessonPresenter implements Classroom {
     }
     const { stage, round } = this.#polls;
     this.#closeVote();
-    if (stage === 'closed') this.#app.guide.choose(mostChosen(round?.counts));
+    if (stage === 'closed')
+      this.#app.guide.choose(mostChosen(round?.counts && this.#rounds.at(-1)));
     return stage !== 'done';
   }
 
@@ -258,8 +258,7 @@ class LessonPresenter implements Classroom {
 
   /** The counts of each closed round on the current question. */
   get #rounds(): number[][] {
-    const rounds = this.#polls.about(this.#question)?.rounds ?? [];
-    return rounds.flatMap(({ counts }) => (counts ? [counts] : []));
+    return this.#polls.countsOf(this.#question);
   }
 
   // ── rendering ───────────────────────────────────────────────────────────────────────────────

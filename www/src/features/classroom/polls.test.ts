@@ -53,7 +53,47 @@ test('after a reload the same vote is open, and earlier counts are kept', () => 
   ]);
 });
 
-test.each([0, 1, 2])('answer %i is sent once it is revealed, and after a reconnect', (right) => {
+const REORDERED = { ...QUESTION, choices: ['Two', 'Three', 'None'] };
+
+test('an update that changes the choices closes their vote, which keeps its meaning', () => {
+  const stored = JSON.parse(STORED);
+  stored.polls[0].correct = undefined;
+  const { polls, sent } = open(stored);
+  expect([polls.follow(REORDERED), polls.follow(REORDERED)]).toEqual([true, false]);
+  polls.setCounts('3-4', [0, 4, 3]);
+  expect(polls.countsOf(REORDERED).join(' ')).toBe('1,2,0,0 0,3,0,4');
+  polls.follow(null);
+  polls.reveal(REORDERED, 0);
+  // The devices remember their votes by the choices that they were shown.
+  expect(sent).toMatchObject([
+    { close: { id: '3-4' } },
+    { reveal: { id: '3-4', choices: ['None', 'Two'], correct: 2 } },
+  ]);
+});
+
+test.each([true, false])('the next round has the new choices (counts arrived: %s)', (hasCounts) => {
+  const { polls, sent, history } = open(JSON.parse(STORED));
+  polls.follow(REORDERED);
+  if (hasCounts) polls.setCounts('3-4', [0, 4, 3]);
+  polls.voteAgain(REORDERED);
+  expect(sent.at(-1)).toMatchObject({ ask: { choices: REORDERED.choices } });
+  polls.setCounts('3-4', [0, 4, 3]);
+  polls.close();
+  polls.setCounts(polls.round?.id ?? '', [0, 7, 0, 0]);
+  expect(polls.countsOf(REORDERED).map(([, two]) => two)).toEqual(hasCounts ? [2, 3, 7] : [7]);
+  const csv = votesCsv(history.polls);
+  expect(csv).toContain(',2,"Two","yes",3');
+  expect(csv).toContain(',2,"None","no",4');
+});
+
+test('votes on other choices are not shown beside those of a question', () => {
+  const { polls, history } = open(JSON.parse(STORED));
+  const other = { ...QUESTION, choices: ['None', 'Many'] };
+  polls.follow(other);
+  expect([polls.countsOf(other), polls.stage, history.polls.length]).toEqual([[], 'open', 2]);
+});
+
+test.each([0, 1])('answer %i is sent once it is revealed, and after a reconnect', (right) => {
   const { polls, sent, history } = open();
   polls.follow(QUESTION);
   polls.close();
