@@ -18,6 +18,7 @@ export function flawsOf(frame: Frame): string[] {
   const claims: [RegExp, unknown[]][] = [
     [/\[(\d+) of (\d+) suspect/, [doubts.length, audience.length]],
     [/(\d+) of (\d+) (?:ha|know|heard)/, [heard.length, audience.length]],
+    [/(\d+) nodes hear it/, [heard.length]],
     [/All ((\d+)) heard/, [heard.length, audience.length]],
     [
       /(\d+) of them from a node other/,

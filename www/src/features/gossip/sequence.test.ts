@@ -55,6 +55,15 @@ async function idleRing(config, until_ms = 3_600_000) {
   return app;
 }
 
+test(
+  'where a step has too many nodes to name, its sentence adds no second count',
+  async () => {
+    const { text } = await watch(await idleRing({ nodes: 102 })).spread();
+    expect(text).toContain('More nodes hear it by gossip.');
+  },
+  SLOW,
+);
+
 // In an independent model, each node calls one random peer a second, and both learn.
 test.each([
   [12, 1_900],

@@ -79,8 +79,11 @@ function freshHearings(frame: Frame): string {
   if (first && fresh.length === 1) return oneHearing(frame, first);
   const hearers = fresh.map(({ node }) => nameOf(frame, node));
   const hasGreeting = fresh.some(({ means }) => means === 'greeting');
+  // Beside the panel's total, the number of this step alone would look like a second total.
+  const isPart = fresh.length !== counted(frame).length;
+  const who = clause(hearers, 'hear');
   return join(
-    `${clause(hearers, 'hear')} it${byMeans(fresh)}.`,
+    `${isPart ? who.replace(/^\d+/, 'More') : who} it${byMeans(fresh)}.`,
     hasGreeting && 'A new node greets every member directly, without waiting for gossip.',
   );
 }
