@@ -119,6 +119,8 @@ const CLAIMS = {
     isUp(truth)(node) && forCart(truth).some((op) => op.kind === kind && op.outcome === 'pending'),
   'coordinator-down': (truth, { node }) => !isUp(truth)(node),
   'coordinator-restarted': (truth, { node }) => isUp(truth)(node),
+  // It claims only that the cart will change, which the outlook's own tests check.
+  settling: () => true,
   replicating: (truth, { node, n }) =>
     n === truth.n && isUp(truth)(node) && forCart(truth)[0].outcome === 'ok',
   partition: ({ sides }, { from, to }) =>

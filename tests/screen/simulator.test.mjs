@@ -5,6 +5,7 @@ import { expect, test } from 'vitest';
 import { initSync } from '../../www/pkg/dynamo_playground.js';
 import { Rng } from '../../www/shared/rng';
 import { answer, nothing } from '../../www/src/engine/world';
+import { CartOutlook } from '../../www/src/narrator/cart-outlook';
 import { narrate } from '../../www/src/narrator/narrator';
 import { CART, FIRST_MINUTE } from '../../www/src/state/content/scenarios';
 import { RunStore } from '../../www/src/state/run-store';
@@ -105,7 +106,7 @@ class Simulation {
   run = new RunStore();
   #world = nothing();
 
-  async #ask(call, args) {
+  async ask(call, args) {
     const reply = await answer({ id: 0, call, args }, this.#world);
     if (!('value' in reply)) throw new Error(JSON.stringify(reply));
     return reply.value;
@@ -113,9 +114,9 @@ class Simulation {
 
   async move(call, args) {
     const { run } = this;
-    run.takeFrame(await this.#ask(call, args));
+    run.takeFrame(await this.ask(call, args));
     const ask = { key: CART, spots: [CART], node: -1, marksFrom: run.marksFrom, questions: {} };
-    run.takeSnapshot(await this.#ask('snapshot', ask));
+    run.takeSnapshot(await this.ask('snapshot', ask));
   }
 
   pass(ms) {
@@ -140,16 +141,17 @@ async function visit(seed, told) {
   const fail = (problem) => {
     throw new Error(`Seed ${seed}: ${problem}\n${log.join('\n')}`);
   };
-  // The page stops waiting for a request or a handoff once the engine has nothing more to come.
-  const check = (mayWait) => {
-    const narration = narrate(run, run.snap, mayWait);
+  const ahead = new CartOutlook({ run, session: simulation });
+  const check = async () => {
+    await ahead.update();
+    const narration = narrate(run, run.snap, ahead.current);
     const truth = { ...truthOf(run.snap, erasedAt, versioning === 'dotted'), restarted };
     const problem = flawOn(run, narration) ?? falsehoodOn(run, narration, truth);
     if (problem) fail(problem);
     told[narration.statement.is] = (told[narration.statement.is] ?? 0) + 1;
     return narration.action;
   };
-  let action = check(true);
+  let action = await check();
   for (let number = 0; number < ACTIONS; number++) {
     const isMain = rng.below(5) < 2 && action?.command;
     const json = JSON.stringify(isMain ? action.command : randomCommand(rng, run.snap, number));
@@ -158,11 +160,11 @@ async function visit(seed, told) {
     await simulation.move('command', { json }).catch((error) => isMain && fail(error.message));
     restarted.add(JSON.parse(json).restart?.node);
     if (json.includes('"lose"')) erasedAt = run.snap.now + 1;
-    action = check(true);
+    action = await check();
     const ms = rng.pick([0, 60, 300, 2_500, 2_500, 2_500]);
     if (ms === 0) continue;
     await simulation.pass(ms);
-    action = check(ms < 2_500);
+    action = await check();
   }
   simulation.free();
 }

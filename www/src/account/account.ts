@@ -4,17 +4,39 @@
  * usually stored. Load it after the first paint.
  */
 
+import type { KeyView } from '../engine/types';
 import type { Facts } from './facts';
 import { keyAccount } from './key';
 import { nodeAccount } from './node';
 import { readAccount } from './read';
+import { recoveryTexts, repairToCome, spentHintsText } from './recovery';
+import { ringAccount } from './ring';
 import { joined, type Sentences } from './sentences';
 import { writeAccount } from './write';
 
 /** Returns no sentence if the facts name neither a key nor a node. */
 export function sentencesOf(facts: Facts): Sentences {
-  const { view, request, node } = facts;
+  const { view, node, outlook } = facts;
+  if (outlook?.ring) return ringAccount(facts, outlook, outlook.ring);
   if (!view) return node ? nodeAccount(facts, node) : { required: [] };
+  const { required, optional = [] } = copiesAccount(facts, view);
+  if (!outlook) return { required, optional };
+  const [gravest = '', ...others] = optional;
+  const recoveries = recoveryTexts(facts, outlook);
+  return {
+    required,
+    optional: [
+      ...recoveries,
+      gravest,
+      repairToCome(facts, outlook),
+      spentHintsText(outlook),
+      ...others,
+    ],
+  };
+}
+
+function copiesAccount(facts: Facts, view: KeyView): Sentences {
+  const { request } = facts;
   if (!request) return keyAccount(facts, view);
   const account = request.kind === 'get' ? readAccount : writeAccount;
   return account(facts, view, request);

@@ -2,6 +2,7 @@
 
 import type { Snapshot } from '../engine/protocol';
 import type { KeyView, LostWrite, OpView, Version } from '../engine/types';
+import type { Outlook } from '../state/outlook/outlook';
 import type { RunView } from '../state/run-store';
 import type { Versioning } from '../state/versions';
 
@@ -22,6 +23,8 @@ export interface Facts {
   lost?: readonly LostWrite[];
   /** The node that the visitor has broken, or asked about. */
   node?: string;
+  /** In a what-if: what has followed from the latest move, and what is still open. */
+  outlook?: Outlook;
   /** Real nodes that may store more than they have reported. */
   unreported?: readonly string[];
 }

@@ -3,6 +3,7 @@
 import { counted, plural } from '../../shared/prose.ts';
 import { isCrash } from '../engine/actions';
 import type { Version } from '../engine/types';
+import { descendsFrom } from '../state/versions';
 import { includes } from './copies';
 import type { Facts } from './facts';
 import { absenceOf, isReachable } from './reach';
@@ -17,7 +18,10 @@ export function nodeAccount(facts: Facts, name: string): Sentences {
   if (!node || live) return { required: [`${status}.`] };
   const crash = actions.findLast((one) => isCrash(one) && one.nodes.includes(name));
   if (absence === 'down' && crash?.kind === 'erase') {
-    const next = 'It will restart empty. Only repairs and new writes can refill it.';
+    const refill = facts.outlook?.settings.anti_entropy
+      ? 'Then anti-entropy can'
+      : 'Only repairs and new writes can';
+    const next = `It will restart empty. ${refill} refill it.`;
     return { required: [`${status}, and has lost its disk.`, next] };
   }
   const keys = Object.entries(node.keys);
@@ -28,7 +32,16 @@ export function nodeAccount(facts: Facts, name: string): Sentences {
     return { required: [stores, hints ? 'Hints wait with their holder.' : 'No data is affected.'] };
   const others = Object.entries(state.nodes).filter(([other]) => isReachable(facts, other));
   const isElsewhere = (key: string, version: Version): boolean =>
-    others.some(([, other]) => includes(facts, other.keys[key] ?? [], version));
+    others.some(
+      ([
+        ,
+        {
+          keys: { [key]: stored = [] },
+        },
+      ]) =>
+        includes(facts, stored, version) ||
+        stored.some(({ clock }) => descendsFrom(clock, version.clock)),
+    );
   const unique = keys.filter(([key, versions]) => !versions.every((one) => isElsewhere(key, one)));
   const { length } = unique;
   const rest =

@@ -5,9 +5,12 @@ import type { RunView } from '../state/run-store';
 import { accountOf } from './account';
 import { type Facts, factsOf } from './facts';
 
-export function detourFacts(run: RunView, { request, node }: OpenDetour): Facts | null {
+export function detourFacts(run: RunView, { request, node, outlook }: OpenDetour): Facts | null {
   const { snap } = run;
-  return snap && factsOf(run, snap, { request: snap.ops.find(({ id }) => id === request), node });
+  return (
+    snap &&
+    factsOf(run, snap, { request: snap.ops.find(({ id }) => id === request), node, outlook })
+  );
 }
 
 /** Returns the account once the consequences have ended, and until then what to watch. */

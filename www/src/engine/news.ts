@@ -36,13 +36,16 @@ interface World {
   actions: readonly RunAction[];
   state: WorldState;
   now: number;
+  /** The selected node. Its join or removal is preferred while the news of it spreads. */
+  selected?: number;
 }
 
 /** A ring of 250, and a few nodes that join it. */
 const NODES_MAX = 256;
 const AGE_MAX_MS = 60_000;
 
-function latestSubject({ ring, actions, now }: World): Subject | undefined {
+/** Returns the latest change of membership, and the failures and recoveries. */
+function subjectsOf({ ring, actions, now }: World): Subject[] {
   const subjects = (ring.changes ?? []).slice(0, 1).map(({ change, node, at_ms }): Subject => {
     return { kind: change === 'joined' ? 'join' : 'leave', name: node, at_ms };
   });
@@ -56,12 +59,24 @@ function latestSubject({ ring, actions, now }: World): Subject | undefined {
     if (to_ms <= now) subjects.push({ kind: 'recovery', name, at_ms: to_ms });
     else subjects.push({ kind: 'failure', name, at_ms: from_ms });
   }
-  return subjects.sort((a, b) => a.at_ms - b.at_ms).at(-1);
+  return subjects.sort((a, b) => a.at_ms - b.at_ms);
 }
 
 export function latestNews(sim: Sim, world: World): News | null {
   const { nodes } = world.ring;
-  const subject = nodes.length <= NODES_MAX && latestSubject(world);
+  const subjects = nodes.length <= NODES_MAX ? subjectsOf(world) : [];
+  const selected = nodes[world.selected ?? -1]?.name;
+  const own = subjects.find(
+    ({ kind, name }) => name === selected && (kind === 'join' || kind === 'leave'),
+  );
+  const news = newsOf(sim, world, own);
+  return news?.informed.length && news.uninformed.length
+    ? news
+    : newsOf(sim, world, subjects.at(-1));
+}
+
+function newsOf(sim: Sim, world: World, subject?: Subject): News | null {
+  const { nodes } = world.ring;
   if (!subject || world.now - subject.at_ms > AGE_MAX_MS) return null;
   const { kind, name } = subject;
   const about = nodes.findIndex((node) => node.name === name);

@@ -3,7 +3,7 @@
 import type { Replay } from '../../pkg/dynamo_playground.js';
 
 /** Each has at most one replay. A new one replaces it. */
-export type ReplaySlot = 'story' | 'history' | 'gossip' | 'recovery';
+export type ReplaySlot = 'story' | 'history' | 'gossip' | 'recovery' | 'outlook';
 
 export interface ReplayProgress {
   from_ms: number;

@@ -5,6 +5,7 @@ import { type Facts, factsOf } from '../account/facts';
 import type { Snapshot } from '../engine/protocol';
 import type { KeyView, OpView, Version } from '../engine/types';
 import { CART } from '../state/content/scenarios';
+import { isInFlight } from '../state/in-flight';
 import type { RunView } from '../state/run-store';
 import { merged, valueText } from '../state/text';
 import { nameOf } from '../state/versions';
@@ -68,6 +69,10 @@ export class Cart {
     );
     this.faultAt = Math.max(0, ...changes);
   }
+
+  /** Whether a request was in flight at a time. */
+  wasInFlight = (request: OpView, at_ms: number): boolean =>
+    isInFlight(request, at_ms, { ...this.#run.settings, n: this.snap.ring.n });
 
   /** Returns the names of the nodes in this state. */
   nodes(state: 'up' | 'crashed' | 'paused'): string[] {

@@ -25,20 +25,12 @@ export function disturbedRequest(cart: Cart): Disturbed | undefined {
   );
   const size = ring.nodes.length;
   const fault = lasting.findLast(
-    (one) => isInFlight(cart, request, one) || hitsCopy(request, one, size),
+    (one) => cart.wasInFlight(request, one.from_ms) || hitsCopy(request, one, size),
   );
   return fault && { request, node: nodeHitBy(fault, size) || undefined };
 }
 
 const isUnconfirmedWrite = (op?: OpView): boolean => op?.outcome === 'timeout' && op.kind !== 'get';
-
-/** A write is in flight until its coordinator has all N acknowledgements. */
-function isInFlight({ snap }: Cart, request: OpView, { from_ms }: RunAction): boolean {
-  const { kind, outcome, started_ms, latency_ms = Infinity, answers } = request;
-  if (from_ms <= started_ms + latency_ms) return true;
-  if (kind === 'get' || outcome !== 'ok') return false;
-  return answers.filter(({ at_ms }) => at_ms < from_ms).length < snap.ring.n;
-}
 
 /** Killing a replica that has the write is the script's own next step. */
 function hitsCopy({ kind, answers }: OpView, fault: RunAction, ringSize: number): boolean {

@@ -6,6 +6,7 @@ import { requestFlaws, truthOf } from '../account/oracle.test-support';
 import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import { FAULTS } from '../state/faults';
 import { openApp } from '../state/test-engine';
+import { CartOutlook } from './cart-outlook';
 import { narrate } from './narrator';
 import { sentenceOf } from './sentences';
 import { commandsOf } from './statements';
@@ -20,15 +21,13 @@ test.each([0, 2, 4])(
   'after %i presses, a fault gets a true account of the next write',
   async (presses) => {
     const { run, ui, actions, session, playback } = await openApp();
-    const told = () => narrate(run, run.snap);
+    const ahead = new CartOutlook({ run, session });
+    const told = () => narrate(run, run.snap, ahead.current);
     const press = () => actions.actAtOnce(commandsOf(told().action));
     const truth = () => truthOf((...question) => session.ask('read', { question }));
     const settle = async () => {
-      while (told().action?.do === 'continue') {
-        const beat = await session.ask('beat', {});
-        if (!beat) break;
+      for (let beat = await ahead.nextBeat(); beat; beat = await ahead.nextBeat())
         await playback.seek(beat.to_ms);
-      }
     };
     const open = async (scenario) => {
       await actions.load(scenario);
@@ -54,7 +53,7 @@ test.each([0, 2, 4])(
           await actions.command(write);
           if (moment) await playback.seek(start + moment).then(() => actions.actAtOnce(fault));
           await settle();
-          const { statement } = narrate(run, run.snap, false);
+          const { statement } = told();
           const text = sentenceOf(statement, accountOf);
           const where = `${kind} ${node} at ${moment}: ${text}`;
           const [request] = run.snap.ops;

@@ -9,6 +9,7 @@ import type { Facts } from '../account/facts';
 import type { Snapshot } from '../engine/protocol';
 import type { OpView } from '../engine/types';
 import { CART } from '../state/content/scenarios';
+import { isAtRest, type Outlook } from '../state/outlook/outlook';
 import { strictQuorumName } from '../state/quorum-name';
 import type { RunView } from '../state/run-store';
 import { BOB, Cart } from './cart';
@@ -26,19 +27,21 @@ export interface Setting {
   killOf(node: string): { runtime: Runtime; hasLostDisk: boolean } | undefined;
   /** Whether a disk was lost after this write, and the page knows what all other disks hold. */
   mayHaveLost(write: OpView): boolean;
-  /** What an account cannot take from the snapshot of a live ring. */
-  reported?: Pick<Facts, 'lost' | 'unreported' | 'versioning'>;
+  /** What an account cannot take from the snapshot. */
+  reported?: Partial<Pick<Facts, 'lost' | 'outlook' | 'unreported' | 'versioning'>>;
   /** Whether a hinted replica of the cart was delivered, and nothing has happened since. */
   isHandedOff: boolean;
   /** What to offer once the story has been told. Absent until then. */
   ending?: Action;
 }
 
-/** Narrates the first minute of a simulated ring. */
-export function narrate(run: RunView, snap: Snapshot, mayWait = true): Narration {
+/** Narrates the first minute of a simulated ring. Its outlook says whether it has come to rest. */
+export function narrate(run: RunView, snap: Snapshot, outlook?: Outlook): Narration {
   const cart = new Cart(run, snap);
-  const work = mayWait && workOf(cart);
-  if (work) return { statement: work, action: { do: 'continue' } };
+  const work = workOf(cart);
+  // Until the outlook has loaded, the page can only go on with the work that it sees.
+  if (outlook ? !isAtRest(outlook, snap.now) : work)
+    return { statement: work ?? { is: 'settling' }, action: { do: 'continue' } };
   const handoff = run.marks.findLast(({ kind, key }) => kind === 'hint-delivered' && key === CART);
   const since = Math.max(cart.faultAt, cart.shown[0]?.started_ms ?? 0);
   return narrateCart(cart, {
@@ -48,6 +51,7 @@ export function narrate(run: RunView, snap: Snapshot, mayWait = true): Narration
     killOf: () => undefined,
     // The key's view omits the hints of a node that is leaving.
     mayHaveLost: () => Boolean(snap.state.counters.disks_lost) && cart.hints.length === 0,
+    reported: { outlook },
     isHandedOff: handoff !== undefined && handoff.at_ms >= since,
     ending: snap.state.counters.hints_delivered ? { do: 'start-lessons' } : undefined,
   });
@@ -84,7 +88,13 @@ export function narrateCart(cart: Cart, setting: Setting): Narration {
   const story = new Story(cart, setting);
   const narration = story.partition() ?? story.loss() ?? story.outage() ?? story.versions();
   const { request, node } = disturbedRequest(cart) ?? {};
-  const statement = request ? story.account(request, node) : narration.statement;
+  // The script's own sentences know only of hinted handoff.
+  const { recoveries = [], gaps = [] } = setting.reported?.outlook ?? {};
+  const needsAccount =
+    request ||
+    recoveries.some(({ mechanism }) => mechanism !== 'handoff') ||
+    (gaps.length > 0 && narration.statement.is === 'stale');
+  const statement = needsAccount ? story.account(request, node) : narration.statement;
   const [own] = cart.own;
   // The same request would fail again.
   const needsRestart =

@@ -107,6 +107,7 @@ const SENTENCES: Sentences = {
     `The request’s coordinator, ${node}, is not running. The client waits.`,
   'coordinator-restarted': ({ node }) =>
     `${node} has restarted, and has forgotten the request. The client waits.`,
+  settling: () => 'The nodes are still at work. Watch Ann’s cart.',
   replicating: ({ node, n }) => `Ann’s cart is saved, but ${node} still wants N = ${n} copies.`,
   partition: ({ from, to, isOneWay }) =>
     isOneWay

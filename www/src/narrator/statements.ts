@@ -61,6 +61,8 @@ export type CartStatement =
   | { is: 'coordinating'; node: string; kind: OpKind; need: number }
   | { is: 'coordinator-down'; node: string }
   | { is: 'coordinator-restarted'; node: string }
+  /** The run has not come to rest, and no other statement says why. */
+  | { is: 'settling' }
   | { is: 'replicating'; node: string; n: number }
   | { is: 'partition'; from: string[]; to: string[]; isOneWay: boolean }
   /** What has become of a request, or else of the cart's copies. */

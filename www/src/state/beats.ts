@@ -60,9 +60,9 @@ export class Beats {
 
   /**
    * One beat further. While one passes it goes to its end instead. Fulfilled when time stands
-   * still again; false when nothing was to come.
+   * still again; false when nothing was to come. `find` may choose the beat instead of the engine.
    */
-  async next(): Promise<boolean> {
+  async next(find = () => this.#app.session.ask('beat', {})): Promise<boolean> {
     // Who presses twice at once means the beat that is being looked for.
     if (this.#asked) await this.#asked;
     if (this.#beat) return this.#finish(this.#beat);
@@ -70,7 +70,7 @@ export class Beats {
     app.playback.emit('seek');
     this.#asked = app.playback.player
       .pause()
-      .then(() => app.session.ask('beat', {}))
+      .then(find)
       .finally(() => {
         this.#asked = null;
       });
@@ -131,20 +131,15 @@ export class Beats {
   }
 
   /** Plays steps back to back while the condition holds, then leaves time paused. */
-  async goWhile(condition: () => boolean): Promise<void> {
+  async goWhile(condition: () => boolean, find?: () => Promise<BeatView | null>): Promise<void> {
     if (this.isGoing) return;
     this.isGoing = true;
     try {
-      while (this.isGoing && condition()) if (!(await this.next())) break;
+      while (this.isGoing && condition()) if (!(await this.next(find))) break;
     } finally {
       this.isGoing = false;
       this.#app.ui.changed();
     }
-  }
-
-  /** Whether the last call of `next` found that nothing more will happen. */
-  get isExhausted(): boolean {
-    return this.text.endsWith(NOTHING_TO_COME) || this.text.endsWith(PRESS_PLAY);
   }
 
   /** The beat under way ends here. */

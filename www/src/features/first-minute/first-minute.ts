@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Facts } from '../../account/facts';
 import { Cart } from '../../narrator/cart';
+import type { CartOutlook } from '../../narrator/cart-outlook';
 import { narrate } from '../../narrator/narrator';
 import { labelOf, sentenceOf } from '../../narrator/sentences';
 import { commandsOf } from '../../narrator/statements';
@@ -26,20 +27,28 @@ export class FirstMinute {
   /** Set until the engine has taken the main button's commands. */
   #sending: Promise<void> | undefined;
   #hasQueued = false;
-  /** Replaced once the account has loaded. No request needs it before the first command. */
-  #accountOf = (_: Facts): string => {
-    this.#loadAccount();
+  #awaitAccount = (_: Facts): string => {
+    this.#lookAhead();
     return 'One moment…';
   };
+  /** Replaced once the account has loaded. No request needs it before the first command. */
+  #accountOf = this.#awaitAccount;
   #isAccountRequested = false;
+  /** Loads with the account. */
+  #ahead: CartOutlook | undefined;
+  #isLooking = false;
+  /** Whether the run is to play on to its rest, which it can do only once `#ahead` has loaded. */
+  #isFollowing = false;
 
   constructor(private readonly app: Deps) {
     const { ui, playback } = app;
     playback.on('pause', () => {
       this.#isPaused = true;
+      this.#isFollowing = false;
     });
     ui.on('opened', () => {
       this.#isPaused = false;
+      this.#isFollowing = false;
     });
     ui.on('command', () => {
       if (isFirstMinute(app)) this.#loadAccount();
@@ -59,9 +68,9 @@ export class FirstMinute {
   /** Does what the main button offers. */
   next = (): void => {
     const { run, ui, playback, actions } = this.app;
-    if (!run.snap || this.#sending || playback.beats.isGoing) return;
+    if (!run.snap || this.#sending || playback.beats.isGoing || this.#isLooking) return;
     this.#isPaused = false;
-    const { action } = narrate(run, run.snap, !playback.beats.isExhausted);
+    const { action } = narrate(run, run.snap, this.#ahead?.current);
     if (!action) return;
     if ('command' in action) this.#send(actions.actAtOnce(commandsOf(action)));
     else if (action.do === 'start-lessons') ui.guard(ui.go(toLesson(1)));
@@ -71,20 +80,26 @@ export class FirstMinute {
   /** Pauses what is playing, or continues what was paused. */
   toggle = (): void => {
     const { ui, playback } = this.app;
+    this.#isFollowing = false;
     if (this.#isPlaying) ui.guard(Promise.resolve(this.#sending).then(() => playback.hold()));
     else this.#play();
   };
 
   get #isPlaying(): boolean {
-    return this.#sending !== undefined || isMoving(this.app.playback);
+    return this.#sending !== undefined || this.#isLooking || isMoving(this.app.playback);
   }
 
   template(): TemplateResult | typeof nothing {
-    const { run, playback } = this.app;
+    const { run } = this.app;
     if (!run.snap) return nothing;
-    const { statement, action } = narrate(run, run.snap, !playback.beats.isExhausted);
+    const outlook = this.#ahead?.current;
+    // A run may also come from a reload, a link or a rewind.
+    if (!outlook && run.acted && run.kept) this.#lookAhead();
+    const { statement, action } = narrate(run, run.snap, outlook);
     const isLoading = this.#hasQueued && !run.kept;
-    const caption = isLoading ? LOADING : sentenceOf(statement, this.#accountOf);
+    const caption = isLoading
+      ? LOADING
+      : sentenceOf(statement, outlook ? this.#accountOf : this.#awaitAccount);
     const isAccount = !isLoading && statement.is === 'account';
     const isBusy = isLoading || this.#isPlaying;
     const again = this.app.ui.link({
@@ -111,10 +126,27 @@ export class FirstMinute {
     if (this.#isAccountRequested) return;
     this.#isAccountRequested = true;
     const load = async (): Promise<void> => {
-      this.#accountOf = (await import('../../account/account')).accountOf;
+      const { accountOf, CartOutlook } = await import('./later');
+      this.#accountOf = accountOf;
+      this.#ahead = new CartOutlook(this.app);
+      if (this.#isFollowing) this.#play();
       ui.changed();
     };
     ui.guard(load());
+  }
+
+  #lookAhead(): void {
+    const { ui } = this.app;
+    this.#loadAccount();
+    if (!this.#ahead || this.#isLooking) return;
+    this.#isLooking = true;
+    const look = async (ahead: CartOutlook): Promise<void> => {
+      await ahead.update().finally(() => {
+        this.#isLooking = false;
+      });
+      ui.changed();
+    };
+    ui.guard(look(this.#ahead));
   }
 
   #whatIf(): TemplateResult | typeof nothing {
@@ -140,9 +172,14 @@ export class FirstMinute {
   }
 
   #play(): void {
-    const { run, ui, playback } = this.app;
-    const isWorking = () => run.snap !== null && narrate(run, run.snap).action?.do === 'continue';
-    ui.guard(playback.beats.goWhile(isWorking));
+    const { run, ui, session, playback } = this.app;
+    const isWorking = (): boolean =>
+      this.#ahead
+        ? !this.#ahead.isAtRest
+        : run.snap !== null && narrate(run, run.snap).action?.do === 'continue';
+    const find = () => this.#ahead?.nextBeat() ?? session.ask('beat', {});
+    this.#isFollowing = true;
+    ui.guard(playback.beats.goWhile(isWorking, find));
   }
 
   #send(commands: Promise<void>): void {

@@ -52,7 +52,11 @@ async function detour(app, { kind, node }, request, before) {
   const followed = run.snap.ops.find(({ id }) => id === guide.detour.request);
   const where = `step ${guide.at + 1} at ${was[2].phase}, ${kind} ${node}: ${text}`;
   const title = isFutile ? 'What if…' : `What if ${node} ${TITLES[kind]}?`;
-  expect(whatIfTitle(run, guide.detour.moves)).toBe(title);
+  // A node that joins after a cut is on neither side of it.
+  const isBridged = kind === 'cut' && run.snap.ring.nodes.length > others.length + 1;
+  expect(whatIfTitle(run, guide.detour.moves)).toBe(
+    isBridged ? 'What if the network splits?' : title,
+  );
   const { state } = now.nodes.find(({ name }) => name === node);
   const isBroken = kind === 'cut' ? now.ring.cuts.length > 0 : state === 'crashed';
   expect(isBroken, `the fault lasts in ${where}`).toBe(true);

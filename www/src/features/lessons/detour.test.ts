@@ -71,7 +71,7 @@ test('a restart shows the hint return, and none of the lesson’s later entries 
   );
   expect(await press('Read the cart')).toContain('B is down, but the read needed only R = 2.');
   expect(await press('Restart B')).toBe(
-    'Ann’s write succeeded. A, B and C store it. D has delivered its hint to B.',
+    'Ann’s write succeeded. A, B and C store it. Hinted handoff updated B from D after 740 ms.',
   );
   expect(title()).toBe('What if B returns?');
   await act(kill('A'));
@@ -93,7 +93,9 @@ test('the owner of a stranded hint can be restarted too', async () => {
     'Restart D',
   ]);
   await press('Restart D');
-  expect(await press('Restart C')).toBe('A, B and C store the newest version of the cart.');
+  expect(await press('Restart C')).toBe(
+    'A, B and C store the newest version of the cart. Hinted handoff updated C from D after 798 ms.',
+  );
 });
 
 test('the lesson’s own heal does not end the visitor’s fault, unless the visitor has', async () => {

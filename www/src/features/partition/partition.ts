@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { accountOf } from '../../account/account';
 import { nodeOf } from '../../engine/actions';
 import { Cart } from '../../narrator/cart';
-import { workOf } from '../../narrator/narrator';
+import { CartOutlook } from '../../narrator/cart-outlook';
 import type { App } from '../../state/app';
 import { CART, type ScenarioJson } from '../../state/content/scenarios';
 import { OWN } from '../../state/content/subject';
@@ -12,7 +12,7 @@ import { mainButton } from '../../ui/main-button';
 import { withNodeTags } from '../../ui/node-tag';
 import { SCENARIO, STEPS } from './steps';
 
-type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'actions'>;
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
 /** By this time, the first write has reached all its replicas. */
 const STORED_MS = 200;
@@ -24,20 +24,22 @@ export class PartitionFigure {
   /** Empty while an action is running. */
   #caption = '';
   #isPaused = false;
+  readonly #ahead: CartOutlook;
 
   constructor(private readonly app: Deps) {
+    this.#ahead = new CartOutlook(app);
     app.ui.on('command', () => {
       if (this.#isChanged) app.ui.guard(this.#settle());
     });
   }
 
-  /** After a fault of the reader's, the request and the hints that are under way run to their end. */
+  /** After a fault of the reader's, the run plays until it has come to rest. */
   async #settle(): Promise<void> {
     const { ui, playback } = this.app;
     this.#isPaused = false;
     await playback.hold();
     ui.select({ tab: 'key', key: CART });
-    await playback.beats.goWhile(() => Boolean(this.#cart && workOf(this.#cart)));
+    await this.#playWhile(() => !this.#isPaused);
     await playback.hold();
   }
 
@@ -67,10 +69,10 @@ export class PartitionFigure {
   get caption(): string {
     if (!this.#isChanged) return this.#caption || (STEPS[this.#at]?.meanwhile ?? '');
     const cart = this.#cart;
-    if (!cart?.view || this.#isPaused || this.app.playback.beats.isGoing) return '';
+    if (!cart?.view || this.#isPaused || !this.#ahead.isAtRest) return '';
     const [request] = cart.shown;
     const node = nodeOf(cart.snap.actions.at(-1) ?? { nodes: [], others: [] }) || undefined;
-    return accountOf(cart.facts(request, { node }));
+    return accountOf(cart.facts(request, { node, outlook: this.#ahead.current }));
   }
 
   async next(): Promise<void> {
@@ -87,8 +89,14 @@ export class PartitionFigure {
 
   async #play(): Promise<void> {
     const isOwn = (): boolean => !this.#isChanged && !this.#isPaused;
-    await this.app.playback.beats.goWhile(() => isOwn() && this.#isWorking);
+    await this.#playWhile(isOwn);
     if (isOwn()) await this.#describe();
+  }
+
+  async #playWhile(isWanted: () => boolean): Promise<void> {
+    const ahead = this.#ahead;
+    await ahead.update();
+    await this.app.playback.beats.goWhile(() => isWanted() && !ahead.isAtRest, ahead.nextBeat);
   }
 
   pause = (): void => {
@@ -101,21 +109,6 @@ export class PartitionFigure {
     this.app.ui.guard(this.#isChanged ? this.#settle() : this.#play());
   };
 
-  /** Whether a request, one of its copies, or a deliverable hint is still on its way. */
-  get #isWorking(): boolean {
-    const cart = this.#cart;
-    if (!cart) return false;
-    const [request] = cart.shown;
-    const holders = cart.view?.holders.filter(({ versions }) =>
-      versions.some(({ value }) => value === request?.value),
-    );
-    const isWriting = request?.kind === 'put' && (holders?.length ?? 0) < cart.replicas.length;
-    const isHandingOff =
-      cart.snap.ring.cuts.length === 0 &&
-      (cart.hints.length > 0 || !cart.replicas.every(cart.isCurrent));
-    return request?.outcome === 'pending' || isWriting || isHandingOff;
-  }
-
   async #describe(): Promise<void> {
     const { ui, playback } = this.app;
     ui.select({ tab: 'key', key: CART });
@@ -125,10 +118,10 @@ export class PartitionFigure {
   }
 
   template(): TemplateResult {
-    const { run, ui, playback } = this.app;
+    const { run, ui } = this.app;
     const tagged = withNodeTags(run, this.caption);
     const action = this.#isChanged ? undefined : STEPS[this.#at]?.action;
-    const isBusy = !this.#isPaused && (this.#isChanged ? playback.beats.isGoing : !this.#caption);
+    const isBusy = !this.#isPaused && (this.#isChanged ? !this.#ahead.isAtRest : !this.#caption);
     const restart = () => isBusy || ui.guard(this.open());
     const startOver = html`<button class="quiet" aria-disabled=${isBusy} @click=${restart}>Start over</button>`;
     const onward = action

@@ -1,25 +1,21 @@
 /** Answers questions about the trace of one key, and notes when an answer lies before the trace. */
 
 import type { Finding, KeyTrace, TracedChange, TracedRequest } from '../../engine/types';
+import { KeyHistory } from '../../state/outlook/key-history';
 import type { Moment } from './story';
 
 export const distinct = <T>(items: readonly T[]): T[] => [...new Set(items)];
 
-export class Facts {
+export class Facts extends KeyHistory {
   /** The earliest time that a question so far has needed. */
   needed_ms: number;
-  readonly #successors: number[][];
-  readonly #descendants = new Map<number, Set<number>>();
 
   constructor(
-    readonly trace: KeyTrace,
+    trace: KeyTrace,
     readonly moment: Moment,
   ) {
+    super(trace);
     this.needed_ms = trace.from_ms;
-    this.#successors = trace.versions.map(() => []);
-    for (const [newer, { supersedes }] of trace.versions.entries()) {
-      for (const older of supersedes) this.#successors[older]?.push(newer);
-    }
   }
 
   /** Asks for a trace that includes the requests around a time, or else is twice as long. */
@@ -30,17 +26,6 @@ export class Facts {
       0,
       Math.min(this.needed_ms, wanted < from_ms ? wanted : 2 * from_ms - to_ms - 1),
     );
-  }
-
-  /** Returns whether some versions include this one, or one that supersedes it. */
-  has(versions: readonly number[], version: number): boolean {
-    let all = this.#descendants.get(version);
-    if (!all) {
-      all = new Set([version]);
-      for (const one of all) for (const newer of this.#successors[one] ?? []) all.add(newer);
-      this.#descendants.set(version, all);
-    }
-    return versions.some((one) => all.has(one));
   }
 
   /** Returns what the engine has established. Nothing else may rule a cause out. */
@@ -63,24 +48,8 @@ export class Facts {
     return context_of === null ? undefined : (this.request(context_of) ?? this.need(started_ms));
   }
 
-  /** Returns the latest change of each replica and hint that exists at a time. */
-  copiesAt(at_ms: number): TracedChange[] {
-    const past = this.trace.changes.filter((one) => one.at_ms <= at_ms);
-    const latest = new Map(past.map((one) => [`${one.node} ${one.hint_for}`, one]));
-    return [...latest.values()].filter(({ versions }) => versions.length > 0);
-  }
-
-  copiesOf(version: number, at_ms: number): TracedChange[] {
-    return this.copiesAt(at_ms).filter(({ versions }) => this.has(versions, version));
-  }
-
   holdersOf(version: number, at_ms: number): number[] {
     return distinct(this.copiesOf(version, at_ms).map(({ node }) => node));
-  }
-
-  replicasAt(at_ms: number): number[] {
-    const { placements } = this.trace;
-    return (placements.findLast((one) => one.at_ms <= at_ms) ?? placements[0])?.replicas ?? [];
   }
 
   /** Returns the changes up to a time after which a copy no longer passed a test. */

@@ -4,6 +4,7 @@ import type { Command } from '../../engine/actions';
 import { isList, isTimed, type ScriptEntry, type Step } from '../content/format';
 import type { ScenarioJson } from '../content/scenarios';
 import { lessonIdOf, OWN, type Subject } from '../content/subject';
+import type { Outlook } from '../outlook/outlook';
 import type { Attempt } from './attempt';
 import { checklistOf } from './conditions';
 import type { Phase } from './machine';
@@ -17,6 +18,8 @@ export interface OpenDetour {
   readonly request: string;
   /** The node of the latest command, if it had just one. */
   readonly node: string | undefined;
+  /** What follows from the latest command, once a copy of the run has looked ahead. */
+  readonly outlook: Outlook | undefined;
   /** Whether the latest command still has consequences to come. */
   readonly isRunning: boolean;
   /** Plays until they have ended, or the visitor pauses. */

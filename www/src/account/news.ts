@@ -1,0 +1,96 @@
+/** Says who knows of a join or a removal, and how the others have noticed a fault. */
+
+import { counted, plural } from '../../shared/prose.ts';
+import type { Learning } from '../engine/types';
+import type { MembershipChange } from '../state/outlook/outlook';
+import { duration } from '../state/text';
+import type { Facts } from './facts';
+import { absenceText } from './placement';
+import { areSeparated, hasLostDiskSince, isReachable } from './reach';
+
+const nameOf = ({ snap }: Facts, index: number): string => snap.ring.nodes[index]?.name ?? '';
+
+/** Returns the running nodes other than one. */
+const audienceOf = ({ snap }: Facts, node: string): string[] =>
+  Object.entries(snap.state.nodes).flatMap(([name, { state }]) =>
+    state === 'up' && name !== node ? name : [],
+  );
+
+/** For example "All 23 running nodes know", or "2 of 23 running nodes know". */
+function shareText(count: number, all: number, one: string, many: string): string {
+  if (count === 0) return `No running node ${one}`;
+  if (count < all) return `${count} of ${all} running nodes ${plural(count, one, many)}`;
+  return all > 1 ? `All ${all} running nodes ${many}` : `The one running node ${one}`;
+}
+
+export const uninformedOf = (facts: Facts, { node, informed }: MembershipChange): string[] =>
+  audienceOf(facts, node).filter((name) => !informed.includes(name));
+
+/** Returns who knows, and then how the news has spread or what it waits for. */
+export function newsTexts(facts: Facts, change: MembershipChange): [string, string] {
+  const { kind, node, at_ms, learnings } = change;
+  const audience = audienceOf(facts, node);
+  const uninformed = uninformedOf(facts, change);
+  const share = shareText(audience.length - uninformed.length, audience.length, 'knows', 'know');
+  const known = `${share} that ${node} has ${kind === 'join' ? 'joined' : 'left'}.`;
+  if (uninformed.length > 0) return [known, obstacleText(facts, change, uninformed)];
+  const took = duration(Math.max(at_ms, ...learnings.map((one) => one.at_ms)) - at_ms);
+  const origin = learnings.find(({ by }) => by === 'command')?.node ?? -1;
+  const told = new Set(learnings.flatMap((one) => (one.from === origin ? one.node : []))).size;
+  const isRelayed = told > 0 && !isReachable(facts, nameOf(facts, origin));
+  const last = `last heard it after ${took}.`;
+  const relay = `${nameOf(facts, origin)} had told ${counted(told, 'node')}, and gossip did the rest`;
+  return [known, isRelayed ? `${relay}: the ${last}` : `The ${last}`];
+}
+
+function obstacleText(facts: Facts, change: MembershipChange, uninformed: string[]): string {
+  const knowing = change.informed;
+  const isCutOff = (name: string): boolean =>
+    knowing.every((one) => areSeparated(facts, one, name));
+  if (knowing.length > 0) {
+    return uninformed.every(isCutOff)
+      ? 'The news waits until the partition heals.'
+      : 'Gossip has not reached the rest yet.';
+  }
+  if (change.learnings.length === 0) return 'No member has received the command yet.';
+  const keepers = change.learnings.flatMap(({ node, at_ms }) => {
+    const name = nameOf(facts, node);
+    return isReachable(facts, name) || hasLostDiskSince(facts, name, at_ms) ? [] : name;
+  });
+  if (keepers.length === 0) return 'The news was lost before gossip could spread it.';
+  const absent = [...new Set(keepers)];
+  return `${absenceText(facts, absent)}, and the news waits for ${plural(absent.length, 'it', 'them')}.`;
+}
+
+const REASONS: Partial<Record<Learning['by'], string>> = {
+  old_heartbeat: 'no new heartbeat arrived',
+  timeout: 'requests to it timed out',
+};
+
+/** Says how the others have noticed a node's fault, or its end, since a time. */
+export function noticedText(
+  facts: Facts,
+  node: string,
+  noticed: readonly Learning[],
+  from_ms: number,
+): string[] {
+  const audience = audienceOf(facts, node);
+  const own = noticed.filter((one) => audience.includes(nameOf(facts, one.node)));
+  const hasFault = facts.snap.actions.some(
+    ({ fault, nodes, to_ms = Infinity }) =>
+      fault && nodes.includes(node) && to_ms > Number(facts.snap.state.now_ms),
+  );
+  if (own.length === 0) return hasFault ? [`No node suspects ${node} yet.`] : [];
+  const last_ms = Math.max(...own.map(({ at_ms }) => at_ms));
+  const after = last_ms > from_ms ? ` after ${duration(last_ms - from_ms)}` : '';
+  if (own[0]?.kind === 'recovery')
+    return [`${counted(own.length, 'node')} stopped suspecting ${node}${after}.`];
+  const who =
+    own.length === audience.length && own.length > 1
+      ? `All ${own.length}`
+      : `${own.length} of ${audience.length}`;
+  const suspect = `${who} ${plural(audience.length, 'node', 'nodes')} ${plural(own.length, 'suspects', 'suspect')} ${node}`;
+  const reasons = [...new Set(own.flatMap(({ by }) => REASONS[by] ?? []))].sort();
+  const why = reasons.length > 0 ? `, because ${reasons.join(', or ')}` : '';
+  return [`${suspect}${after}${why}.`, `${suspect}${why}.`, `${suspect}.`];
+}

@@ -1,0 +1,107 @@
+/** Says how many of its keys a joining or emptied node has, and what the rest waits for. */
+
+import { counted, plural } from '../../shared/prose.ts';
+import type { Outlook } from '../state/outlook/outlook';
+import type { Facts } from './facts';
+import { absenceText } from './placement';
+import { absenceOf, isReachable } from './reach';
+
+type Replicas = ReadonlyMap<string, readonly string[]>;
+
+const holdersOf = ({ snap }: Facts, key: string): string[] =>
+  Object.entries(snap.state.nodes).flatMap(([name, { keys }]) => (key in keys ? name : []));
+
+function statusOf(facts: Facts, node: string): string {
+  const absence = absenceOf(facts, node);
+  return absence ? `${node} is ${absence}, and has` : `${node} has`;
+}
+
+function shareOf(stored: number, due: number): string {
+  if (due === 1) return stored === 1 ? 'its one key' : 'no key';
+  return `${stored === due ? 'all' : stored || 'none'} of its ${due} keys`;
+}
+
+/** Returns the count, and then what the missing keys wait for. */
+export function fillTexts(
+  facts: Facts,
+  outlook: Outlook,
+  replicas: Replicas,
+  node: string,
+  cause: 'join' | 'erase',
+): string[] {
+  const due = [...replicas].flatMap(([key, names]) => (names.includes(node) ? key : []));
+  const missing = due.filter((key) => !holdersOf(facts, key).includes(node));
+  const status = statusOf(facts, node);
+  if (due.length === 0) return [`${status} no key to store.`];
+  const stored = due.length - missing.length;
+  const count = `${status} ${shareOf(stored, due.length)}.`;
+  if (missing.length === 0) return [count];
+  const mechanism = cause === 'join' ? 'The transfer' : 'The refill';
+  if (cause === 'erase' && !outlook.settings.anti_entropy)
+    return [count, 'Anti-entropy is off, so nothing refills the rest.'];
+  // A range is sent by the node that gives it up. Any other replica can refill a disk.
+  const sendersOf = (key: string): string[] =>
+    holdersOf(facts, key).filter((name) => cause === 'erase' || !replicas.get(key)?.includes(name));
+  const blockers = isReachable(facts, node)
+    ? missing
+        .map(sendersOf)
+        .filter((names) => names.every((name) => !isReachable(facts, name)))
+        .flat()
+    : [node];
+  return [count, waitText(facts, mechanism, blockers, node), servedText(facts, missing)];
+}
+
+/** Returns how many keys a removed node still stores, and what they wait for. */
+export function drainTexts(facts: Facts, replicas: Replicas, node: string): string[] {
+  const kept = [...replicas].filter(([key]) => holdersOf(facts, key).includes(node));
+  const short = [...replicas].flatMap(([key, names]) =>
+    names.filter((name) => !holdersOf(facts, key).includes(name)),
+  );
+  const isGone = facts.snap.state.nodes[node]?.state === 'left';
+  if (kept.length === 0 && short.length === 0)
+    return [`${node} stores no key any more, and every key has its replicas.`];
+  const count =
+    kept.length > 0 && !isGone
+      ? `${statusOf(facts, node)} ${counted(kept.length, 'key')} left.`
+      : `${counted(short.length, 'copy is', 'copies are')} missing.`;
+  const involved = [
+    ...(kept.length > 0 && !isGone ? [node] : []),
+    ...kept.flatMap(([, names]) => names),
+    ...short,
+  ];
+  return [
+    count,
+    waitText(
+      facts,
+      'The transfer',
+      involved.filter((name) => !isReachable(facts, name)),
+      node,
+    ),
+  ];
+}
+
+/** The absence of `named` has been told already. */
+function waitText(
+  facts: Facts,
+  subject: string,
+  blockers: readonly string[],
+  named: string,
+): string {
+  const absent = [...new Set(blockers)].sort();
+  if (absent.length === 0) {
+    const isSplit = facts.snap.ring.cuts.length > 0;
+    return `${subject} has not finished yet${isSplit ? ', and the partition lasts' : ''}.`;
+  }
+  if (absent.join() === named) return `${subject} waits for ${named}.`;
+  const them = plural(absent.length, 'it', 'them');
+  return `${absenceText(facts, absent)}, so ${subject.toLowerCase()} waits for ${them}.`;
+}
+
+function servedText(facts: Facts, missing: readonly string[]): string {
+  const { length } = missing.filter(
+    (key) => !holdersOf(facts, key).some((name) => isReachable(facts, name)),
+  );
+  return length === 0
+    ? `Other nodes keep serving ${plural(missing.length, 'that key', 'those keys')}.`
+    : `${counted(length, 'key is', 'keys are')} on no reachable node.`;
+}
