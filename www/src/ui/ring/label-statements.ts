@@ -200,5 +200,8 @@ function hasMissedWrite(write: OpView | undefined, all: readonly OpView[]): bool
   const source = earlier.find(({ id }) => id === write.context);
   if (!other || clientOf(other) === clientOf(write) || (write.context && !source)) return false;
   const [version] = other.versions;
-  return !source?.versions.some(({ clock }) => descendsFrom(clock, version?.clock ?? {}));
+  // A write with two coordinators has a second version, with the same value.
+  return !source?.versions.some(
+    ({ clock, value }) => value === other.value || descendsFrom(clock, version?.clock ?? {}),
+  );
 }
