@@ -1,4 +1,7 @@
-/** Turns the record of a class's real ring into a scenario for the simulator. */
+/**
+ * Turns the record of a class's real ring into a scenario for the simulator. It lacks refused
+ * requests, outages of up to three seconds, and the ends of very long texts.
+ */
 
 import type { Line } from '../../../shared/room-texts';
 import type { Ring } from '../../engine/types';

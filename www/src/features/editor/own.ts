@@ -1,4 +1,7 @@
-/** Scenarios that people brought along or wrote, kept by their browser as they were typed. */
+/**
+ * Scenarios that people brought along or wrote, kept by their browser as they were typed. If two tabs
+ * edit the same one, both texts are kept.
+ */
 
 export interface Own {
   id: string;
