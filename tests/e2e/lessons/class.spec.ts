@@ -193,7 +193,7 @@ test('a phone follows a figure, and tries it', phones, async ({ page, browser })
   await button(phone, 'Show me').click();
   await expect(finding(phone)).not.toHaveText(first);
   const own = (await finding(phone).textContent()) ?? '';
-  await button(page, 'Show me').click();
+  await page.keyboard.press('PageDown');
   await expect(finding(page)).toHaveText(own);
   await expect(async () => {
     if (await page.getByText('Step 1 of').count()) await page.keyboard.press('PageDown');

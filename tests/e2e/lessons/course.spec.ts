@@ -1,6 +1,6 @@
 /** The course map, and addresses that follow what is open. */
 
-import { expect, type Page, test } from '@playwright/test';
+import { expect, type Locator, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
 import { animations, face, Playground, unfoldTools } from '../support/page';
 import { lessonNumber, Reader } from '../support/reader';
@@ -148,8 +148,47 @@ test('a teacher finds homework and the lecture without unfolding or scrolling', 
   await expect(button(page, /^Print the answer key/)).toBeVisible();
   await page.goBack();
   await button(page, /^Present a lecture/).click();
-  await expect(page.locator('.wall .lecture-slide li')).toHaveCount(6);
+  await expect(page.locator('.wall .lecture-slide li')).toHaveCount(7);
   await page.keyboard.press('PageDown');
   await expect(page.locator('.wall .told')).toContainText('key-value store');
   await expect(page.locator('.app :focus-visible')).toHaveCSS('box-shadow', 'none');
+});
+
+test('a teacher jumps to a part of the lecture, looks up a lesson, and resumes', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 1280, height: 720 });
+  await animations(page, 'skip');
+  const [told, wall] = [page.locator('.lesson .told'), page.locator('.wall')];
+  const fontSizeOf = (text: Locator) => text.evaluate((it) => getComputedStyle(it).fontSize);
+  await page.goto('/?course');
+  await button(page, /^Present a lecture/).click();
+  await button(page, /^What if a hint is lost/).click();
+  await expect(told).toContainText('anti-entropy');
+  await expect(button(page, /Not sure/)).toBeVisible();
+  await expect(wall.getByRole('slider')).toHaveAttribute('aria-valuetext', '1 of 2');
+  await page.keyboard.press('PageDown');
+  await expect(wall.locator('.why2')).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(told).toContainText('Merkle tree');
+  const size = await fontSizeOf(told);
+
+  await page.keyboard.press('Escape');
+  await button(page, /^Course/).click();
+  await button(page, /Sloppy quorum/).click();
+  await page.getByTitle('Step 7', { exact: true }).click();
+  await button(page, /^Present$/).click();
+  expect(await fontSizeOf(wall.locator('.recap li').first())).toBe(size);
+  await page.keyboard.press('Escape');
+  // This is the sample of the stored format.
+  const stored = await page.evaluate(() => sessionStorage.getItem('dynamo-playground.lecture'));
+  expect(stored).toBe('{"lesson":8,"step":6}');
+  await page.reload();
+
+  await button(page, /^Course/).click();
+  await button(page, /^Present a lecture.*left at part 7/).click();
+  await button(page, /^Resume at part 7/).click();
+  await expect(wall.locator('.told')).toContainText('Merkle tree');
+  await page.keyboard.press('PageUp');
+  await expect(wall.locator('.why2')).toBeVisible();
 });

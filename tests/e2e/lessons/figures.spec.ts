@@ -57,7 +57,8 @@ test('in a lecture, the keyboard works the quorums, and the clicker goes on', as
   await button(page, /^Read from C/).press('Enter');
   await expect(finding(page)).toContainText('Stale read');
   for (const name of ['W', 'R']) await page.getByRole('slider', { name }).press('ArrowRight');
-  await expect(finding(page)).toContainText(/Ann sees milk, eggs.*tried 1 of\s+9 pairs/s);
+  await expect(finding(page)).toContainText(/Ann sees milk, eggs.*must share a node/s);
+  await expect(page.locator('.step-figure')).not.toContainText(/Goal|Show me|You have tried/);
   await expect(page.locator('.column', { hasText: 'in both' })).toContainText('Write to A');
   expect(await violations(page)).toEqual([]);
 

@@ -1,11 +1,16 @@
 /** The lecture with a clicker, on the real router and simulator. */
 
+import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { teachingOf } from '../features/course/teaching';
 import type { App } from '../state/app';
+import { resumeLecture } from '../state/lecture';
+import { bookmarkLecture, lectureBookmark } from '../state/lecture-bookmark';
 import { slideOfLecture } from '../state/lecture-place';
 import { toLesson } from '../state/place';
 import { clickBack, clickOn } from '../state/ways';
+import { arrive } from './navigation/arrival';
 import { openTab } from './navigation/tab.test-support';
 
 vi.setConfig({ testTimeout: 120_000 });
@@ -33,8 +38,10 @@ test('it leads from the outline to the summary, and Page Up passes the same scre
     await clickOn(app);
     screens.push(screenOf(app));
   }
-  expect(screens.join()).toMatch(/^outline,1.1 .*1.10 over,2.1 .*2.7 over,3.1 asked,3.1 over,4.1 /);
-  expect(screens.join()).toMatch(/4.3 over,5.1 .*5.9 over,6.1 .*6.9 over,summary$/);
+  expect(screens.join()).toMatch(/^outline,1.1 .*1.9 over,2.1 .*2.6 over,3.1 asked,3.1 over,4.1 /);
+  expect(screens.join()).toMatch(
+    /4.3 over,5.1 .*5.8 over,6.1 .*6.8 over,8.5 asked,8.5 over,(8.6 over,)+summary$/,
+  );
   await clickOn(app);
   for (const screen of screens.reverse()) {
     expect(screenOf(app)).toBe(screen);
@@ -46,7 +53,7 @@ test('it leads from the outline to the summary, and Page Up passes the same scre
 test.each([
   [1, 11, '2.1 over'],
   [2, 8, '3.1 asked'],
-  [6, 11, 'summary'],
+  [6, 11, '8.5 asked'],
 ])('one that was stored at the exam question %i.%i goes on to %s', async (lesson, step, next) => {
   const tab = await openTab();
   await tab.go({ ...toLesson(lesson), step: step - 1, isPresented: true, isShortLecture: true });
@@ -54,6 +61,39 @@ test.each([
   expect(screenOf(app)).toBe(`${lesson}.${step} asked`);
   for (const _ of '12') await clickOn(app);
   expect(screenOf(app)).toBe(next);
+});
+
+const RELEASED = new URL(
+  '../../../tests/fixtures/released/lectures-0826de5.json.gz',
+  import.meta.url,
+);
+
+test.each([
+  ['recap', '2.7 over', '3.1 asked'],
+  ['question', '5.3 asked', '5.3 over'],
+  ['summary', 'summary', 'summary'],
+])('one that 0826de50 stored at a %s opens at %s, and goes on to %s', async (name, same, next) => {
+  const { address, places } = JSON.parse(String(gunzipSync(readFileSync(RELEASED))))[name];
+  const tab = await openTab(new Map([['dynamo-playground.places', JSON.stringify(places)]]));
+  const { app, router } = tab;
+  await arrive(app, router, Object.fromEntries(new URLSearchParams(address)), true);
+  expect([screenOf(app), app.guide.isPresented]).toEqual([same, true]);
+  await clickOn(app);
+  expect(screenOf(app)).toBe(next);
+});
+
+test('presenting one of its earlier lessons by itself does not move the lecture’s place', async () => {
+  const { app, go } = await present('Present a lecture');
+  while (screenOf(app) !== '2.2 over') await clickOn(app);
+  bookmarkLecture(app);
+  app.guide.present(false);
+  await go(toLesson(1));
+  app.guide.present(true);
+  await clickOn(app);
+  bookmarkLecture(app);
+  expect(screenOf(app)).toBe('1.10 over');
+  await resumeLecture(app, lectureBookmark(app.ui));
+  expect([screenOf(app), app.ui.teaching.isShortLecture]).toEqual(['2.2 over', true]);
 });
 
 test('in a class, Page Up asks no question again', async () => {

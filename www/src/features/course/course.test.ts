@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { named, TOPICS, UNITS } from '../../state/content/catalogue';
 import { minutesOf, TERM } from '../../state/content/format';
-import { entryOf } from '../../state/content/glossary';
+import { entryOf, termsIn } from '../../state/content/glossary';
 import { LECTURE_PARTS } from '../../state/content/lecture';
 import { LESSONS, type Lesson, lectureAfter } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
@@ -64,12 +64,16 @@ test('the whole core has lessons 1 to 7, within 66 minutes', () => {
   expect(all.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThanOrEqual(66);
 });
 
-test('the lecture has the hint’s return and no exam question, and leaves two of 45 minutes for its slides', () => {
-  const parts = LECTURE_PARTS.map(({ lesson, steps }) =>
-    LESSONS[lesson - 1].scenario.guide.slice(0, steps),
+test('the lecture has Table 1 and no recap or exam question, and leaves two of 45 minutes for its slides', () => {
+  const parts = LECTURE_PARTS.map(({ lesson, first, last }) =>
+    LESSONS[lesson - 1].scenario.guide.slice(first - 1, last),
   );
+  const taught = termsIn(parts.flat()).map(({ term }) => term);
+  const table1 = ['consistent hashing', 'vector clock', 'sloppy quorum', 'hinted handoff'];
+  table1.push('anti-entropy', 'Merkle tree', 'gossip', 'failure detector');
+  expect(taught).toEqual(expect.arrayContaining([...table1, 'read repair']));
   expect(JSON.stringify(parts)).toContain('hints_delivered');
-  expect(parts.flat().filter(({ say }) => say.startsWith('Exam'))).toEqual([]);
+  expect(parts.flat().filter(({ say, recap }) => recap || say.startsWith('Exam'))).toEqual([]);
   expect(parts.reduce((sum, steps) => sum + minutesOf(steps), 0)).toBeLessThanOrEqual(43);
 });
 

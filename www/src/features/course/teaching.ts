@@ -1,6 +1,7 @@
 /** What the course map offers a teacher. */
 
 import { LECTURE } from '../../state/content/lessons';
+import { lectureBookmark, nameOf } from '../../state/lecture-bookmark';
 import { toLesson } from '../../state/place';
 import { toDemonstration } from '../../state/teaching';
 import type { UiState } from '../../state/ui-state';
@@ -24,6 +25,7 @@ export function teachingOf(ui: UiState): Group {
     status: 'votes by phone',
     open: () => ui.guard(ui.go(stage).then(() => ui.emit('class'))),
   };
+  const bookmark = lectureBookmark(ui);
   const entries: Entry[] = [
     {
       name: 'Run the demonstration',
@@ -33,8 +35,8 @@ export function teachingOf(ui: UiState): Group {
     },
     {
       name: 'Present a lecture',
-      about: 'The main steps of lessons 1 to 6 for a projector',
-      status: '45 min',
+      about: 'The paper’s main mechanisms for a projector',
+      status: bookmark ? `left at ${nameOf(bookmark)}` : '45 min',
       open: lecture(true),
     },
     {

@@ -36,6 +36,8 @@ export interface Scene<Setup, Result> {
   /** What the controls show. `result` may still be that of the previous setup. */
   setup: Setup;
   result: Result;
+  /** Whether an audience sees it, who have tried nothing themselves. */
+  isPresented?: boolean;
   change(part: Partial<Setup>): void;
 }
 
@@ -109,17 +111,20 @@ class FigureView<Setup, Result> implements ControllingView {
   template(): TemplateResult {
     this.#follow();
     const { figure } = this;
+    const { isPresented } = this.app.guide;
     const drawn = this.#drawn;
     const scene = drawn && {
       ...drawn,
       ...(drawn.stage === this.#state.stage && this.#state),
+      isPresented,
       change: this.#change,
     };
+    const example = html`<button class="btn example" @click=${this.#showExample}>Show me</button>`;
     const content = (scene: Scene<Setup, Result>) => html`
-      ${this.#goal()} <div class="drawing">${figure.picture(scene)}</div>
+      ${isPresented ? nothing : this.#goal()} <div class="drawing">${figure.picture(scene)}</div>
       <p class="finding" data-announce>${figure.caption(scene)}</p>
       <div class="knobs" ?inert=${this.#isAsking}>${figure.controls(scene)}
-        <button class="btn example" @click=${this.#showExample}>Show me</button></div>`;
+        ${isPresented ? nothing : example}</div>`;
     return html`<section class="step-figure whole ${figure.id}" aria-label=${figure.name}
       aria-busy=${this.#isRunning} @keydown=${keepArrows}><div>
       ${this.app.guide.isLesson || this.app.ui.excerpt ? nothing : this.#stageMenu()}

@@ -2,23 +2,37 @@
 
 import { html, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
-import { LECTURE_PARTS } from '../../state/content/lecture';
+import { LECTURE_PARTS, type LecturePart } from '../../state/content/lecture';
 import { lessonOf } from '../../state/content/lessons';
+import { openPart, resumeLecture } from '../../state/lecture';
+import { lectureBookmark, nameOf } from '../../state/lecture-bookmark';
 import { toLesson } from '../../state/place';
 import type { LectureSlide } from '../../state/teaching';
 
-function examLink({ ui }: Pick<App, 'ui'>, lesson: number): TemplateResult {
+type Deps = Pick<App, 'ui' | 'guide'>;
+
+function examLink({ ui }: Deps, lesson: number): TemplateResult {
   const steps = lessonOf(String(lesson))?.scenario.guide ?? [];
   const step = steps.findIndex((_, at) => steps[at - 1]?.recap);
   return html`<button class="btn" @click=${ui.link({ ...toLesson(lesson), step, isFresh: true, isPresented: false })}
     >Lesson ${lesson}</button> `;
 }
 
-export function lectureSlide(app: Pick<App, 'ui'>, name: LectureSlide['name']): TemplateResult {
-  if (name === 'outline') {
-    return html`<h2 class="question" data-announce>How Amazon’s Dynamo keeps a cart writeable</h2>
-      <ol class="lecture-slide" data-announce>${LECTURE_PARTS.map(({ question }) => html`<li>${question}</li>`)}</ol>`;
-  }
+function outline(app: Deps): TemplateResult {
+  const { ui } = app;
+  const bookmark = lectureBookmark(ui);
+  const entry = (part: LecturePart) =>
+    html`<li><button @click=${() => ui.guard(openPart(app, part))}>${part.question}</button></li>`;
+  const resume =
+    bookmark &&
+    html`<div class="offers"><button class="go" @click=${() => ui.guard(resumeLecture(app, bookmark))}
+      >Resume at ${nameOf(bookmark)}</button></div>`;
+  return html`<h2 class="question" data-announce>How Amazon’s Dynamo keeps a cart writeable</h2>
+    <ol class="lecture-slide" data-announce>${LECTURE_PARTS.map(entry)}</ol>${resume}`;
+}
+
+export function lectureSlide(app: Deps, name: LectureSlide['name']): TemplateResult {
+  if (name === 'outline') return outline(app);
   return html`<h2 class="question" data-announce>Summary</h2>
     <ol class="lecture-slide" data-announce>${LECTURE_PARTS.map(({ answer }) => html`<li>${answer}</li>`)}</ol>
     <p class="told">Homework: the exam questions at the end of each lesson.</p>

@@ -4,11 +4,14 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { ref } from 'lit/directives/ref.js';
 import { sourcePage } from '../../../shared/source-page.ts';
 import { paperLink, type Step, tied } from '../../state/content/format';
+import { numberOf } from '../../state/content/lecture';
 import { codeOf, LECTURE, lessonAfter, lessonOf, puzzlesOf } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
 import { OWN } from '../../state/content/subject';
 // A visitor's first kill must not wait for a download while the step plays on.
 import '../../state/detour';
+import { currentPart } from '../../state/lecture';
+import { bookmarkLecture } from '../../state/lecture-bookmark';
 import { slideOfLecture } from '../../state/lecture-place';
 import { TO_SHOP } from '../../state/place';
 import { compareUnderPartition, openRush } from '../../state/shop-runs';
@@ -47,6 +50,7 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
   const { guide, speaker } = app;
   const { step, steps, at, phase, scenario, detour } = guide;
   if (!step) return html``;
+  bookmarkLecture(app);
   const isWall = guide.isPresented;
   const slide = detour ? undefined : slideOfLecture(app);
   const hasNoPicture = Boolean(step.quiz ?? step.recap) && !step.look && !step.table;
@@ -60,7 +64,7 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
     detour ? 'detour' : step.quiz && 'quiz',
     isTextOnly && 'text-only',
   ];
-  const text = html`${at === 0 ? html`<h2 class="title">${scenario.title}</h2>` : nothing}
+  const text = html`${title(app)}
     <p class="told" data-announce>${withTerms(app.ui, step.say, section(step))}</p>`;
   const work = () => html`${step.look?.clocks && phase !== 'asked' ? clockTable(app.run) : nothing}
     ${recap(app, step)} ${step.recap && !isWall ? source(app) : nothing}
@@ -78,6 +82,14 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
     ${detour ? detourQuestion(app, detour) : slide ? lectureSlide(app, slide) : text}</div>
     <div class="lesson-work">${detour ? detourAccount(app, detour) : slide ? nothing : work()}</div>
     <div class="ways">${detour ? detourButtons(app, detour) : buttons(app, step)}</div></section>`;
+}
+
+/** A part of the lecture has its own title, because it covers less than its lesson. */
+function title(app: Deps): TemplateResult | typeof nothing {
+  const { at, scenario } = app.guide;
+  const part = currentPart(app);
+  if (at + 1 !== (part?.first ?? 1)) return nothing;
+  return html`<h2 class="title">${part ? `${numberOf(part)}. ${part.question}` : scenario.title}</h2>`;
 }
 
 /** The lesson on siblings ends with a removed item that comes back. The lab fixes that. */

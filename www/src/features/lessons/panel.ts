@@ -77,12 +77,12 @@ function help(app: Deps): TemplateResult {
     <small>${taskButtons(app, 'link')}</small>`;
 }
 
-/** "Show me" and "Skip", while a task waits for the reader. */
+/** "Show me" and "Skip", while a task waits for the reader. A presenter has the clicker instead. */
 export function taskButtons(
   { guide, ui }: Pick<App, 'guide' | 'ui'>,
   look: string,
 ): TemplateResult | typeof nothing {
-  if (guide.phase !== 'task') return nothing;
+  if (guide.phase !== 'task' || guide.isPresented) return nothing;
   const show = html`<button class=${look} @click=${() => ui.guard(guide.showSolution())}
     >Show me</button>`;
   return html`${guide.canShow ? show : nothing}

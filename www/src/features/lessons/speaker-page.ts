@@ -5,7 +5,7 @@ import { whatIfTitle } from '../../account/title';
 import { detourText } from '../../account/what-if';
 import type { App } from '../../state/app';
 import { plain, type Step, verdictOf } from '../../state/content/format';
-import { partAfter } from '../../state/content/lecture';
+import { numberOf, partAfter } from '../../state/content/lecture';
 import { lectureAfter, lessonOf } from '../../state/content/lessons';
 import { actionFor } from '../../state/keys';
 import { endsPart } from '../../state/lecture';
@@ -143,14 +143,22 @@ function count(app: Deps, choice: number, event: Event): void {
 const task = ({ do: task }: Step): TemplateResult | typeof nothing =>
   task ? html`<h2>${task.task}</h2><p class="answer"><b>Tip.</b> ${plain(task.hint)}</p>` : nothing;
 
+function afterPart(lesson?: string): string {
+  const part = partAfter(lesson);
+  return part ? `Part ${numberOf(part)}: ${part.question}` : 'The summary.';
+}
+
+function afterLesson(lesson?: string): string {
+  const after = lectureAfter(lesson);
+  return after ? `Lesson ${after.number}: ${after.title}` : 'The end.';
+}
+
 function next(app: Deps): TemplateResult {
   const { steps, at, lesson } = app.guide;
   const [slide, isShort] = [slideOfLecture(app), isInShortLecture(app)];
   const step = steps[slide === 'outline' ? at : at + 1];
   if (!step || (isShort && endsPart(app))) {
-    const after = isShort ? lessonOf(String(partAfter(lesson)?.lesson)) : lectureAfter(lesson);
-    const end = isShort && !slide ? 'The summary.' : 'The end.';
-    return html`<p>${after ? `Lesson ${after.number}: ${after.title}` : end}</p>`;
+    return html`<p>${slide ? 'The end.' : (isShort ? afterPart : afterLesson)(lesson)}</p>`;
   }
   const more = step.ask?.question ?? step.do?.task;
   return html`<p>${plain(step.say)}</p>${more ? html`<p><b>${more}</b></p>` : nothing}`;

@@ -13,6 +13,9 @@ const ENDINGS = { solved: 'Done.', shown: 'That is one solution.', skipped: 'Ski
 
 /** The log names the request that a context came from, which a learner has never seen. */
 const REQUEST_ID = / \([\w-]+\)(?=\.$)/;
+/** The lessons before this one have not explained what a context is. */
+const LESSON_ON_CONTEXTS = 6;
+const CONTEXT = /, with(out a| the) context\b.*(?=\.$)/;
 
 export function task(app: Deps, step: Step): TemplateResult | typeof nothing {
   const { phase, trace, attempt, isFresh } = app.guide;
@@ -59,13 +62,14 @@ function progress({ guide }: Deps, step: Step): TemplateResult | typeof nothing 
 }
 
 /** The commands of the solution that have run so far, in the words of the log. */
-function commands({ run }: Deps, { solution = [] }: Task): TemplateResult | typeof nothing {
+function commands({ run, guide }: Deps, { solution = [] }: Task): TemplateResult | typeof nothing {
   const times = new Set(solution.map(({ at_ms }) => at_ms));
   const events = run.marks.filter(
     ({ kind, at_ms }) => (kind === 'fault' || kind === 'client') && times.has(at_ms),
   );
   if (!events.length) return nothing;
+  const unexplained = Number(guide.lesson) < LESSON_ON_CONTEXTS ? CONTEXT : REQUEST_ID;
   return html`<ol class="solution" aria-label="Solution">${events.map(
-    ({ text }) => html`<li data-announce>${text.replace(REQUEST_ID, '')}</li>`,
+    ({ text }) => html`<li data-announce>${text.replace(unexplained, '')}</li>`,
   )}</ol>`;
 }

@@ -201,13 +201,15 @@ export class Router {
     ui.teaching = { isShortLecture, ...(to.hasOutline && { slide: { name: 'outline', step: 0 } }) };
     ui.adjust({ subject: start.subject, layout });
     this.#checksum = start.checksum ?? this.visits.find(start.subject)?.checksum;
+    // Back and a reload return to the lecture, but a lesson that is chosen is no part of it.
+    const wasShortLecture = to.run === undefined ? undefined : visit?.teaching?.isShortLecture;
     try {
-      if (visit) return await this.#resume(visit, isShortLecture);
+      if (visit) return await this.#resume(visit, isShortLecture ?? wasShortLecture);
       await start.load();
       past.identify();
       if (start.view) ui.showView(start.view);
     } catch (error) {
-      if (here) await this.#resume(here);
+      if (here) await this.#resume(here, here.teaching?.isShortLecture);
       throw error;
     }
   }
@@ -224,7 +226,7 @@ export class Router {
     await playback.hold();
   }
 
-  async #resume(visit: Visit, isShortLecture = visit.teaching?.isShortLecture): Promise<void> {
+  async #resume(visit: Visit, isShortLecture?: boolean): Promise<void> {
     const { ui, run, actions, past, playback, guide } = this.app;
     const { subject, layout, view, key } = visit;
     ui.asked = { ...visit.asked };

@@ -2,9 +2,10 @@
 
 export interface LecturePart {
   lesson: number;
-  /** How many of the lesson's steps it has, from the first. */
-  steps: number;
-  /** Its line in the outline. */
+  /** Its first and last steps in the lesson, counted from 1. */
+  first: number;
+  last: number;
+  /** Its title, and its line in the outline. */
   question: string;
   /** Its line in the summary. */
   answer: string;
@@ -13,44 +14,60 @@ export interface LecturePart {
 export const LECTURE_PARTS: readonly LecturePart[] = [
   {
     lesson: 1,
-    steps: 10,
+    first: 1,
+    last: 9,
     question: 'Which nodes store a cart?',
-    answer: 'Consistent hashing gives each key N replicas, and no node is in charge.',
+    answer: 'Consistent hashing gives each key N replicas, and gossip spreads the membership.',
   },
   {
     lesson: 2,
-    steps: 7,
+    first: 1,
+    last: 6,
     question: 'What if a replica dies?',
-    answer: 'A sloppy quorum accepts the write on fallback nodes.',
+    answer: 'Each node detects failures by itself, and a sloppy quorum uses fallback nodes.',
   },
   {
     lesson: 3,
-    steps: 1,
-    question: 'How does it catch up?',
+    first: 1,
+    last: 1,
+    question: 'How does a replica catch up?',
     answer: 'Hinted handoff delivers the write when the replica recovers.',
   },
   {
     lesson: 4,
-    steps: 3,
+    first: 1,
+    last: 3,
     question: 'When do quorums overlap?',
     answer: 'R + W > N makes quorums overlap, but only among the same N nodes.',
   },
   {
     lesson: 5,
-    steps: 9,
+    first: 1,
+    last: 8,
     question: 'Does every read see the last write?',
     answer: 'In a partition Dynamo stays available, so a read can be stale.',
   },
   {
     lesson: 6,
-    steps: 9,
+    first: 1,
+    last: 8,
     question: 'What if a cart changes in two places?',
     answer: 'Vector clocks detect concurrent versions, and the application merges them.',
+  },
+  {
+    lesson: 8,
+    first: 5,
+    last: 6,
+    question: 'What if a hint is lost?',
+    answer: 'Read repair, and anti-entropy with Merkle trees, update stale replicas.',
   },
 ];
 
 export const partOf = (id?: string): LecturePart | undefined =>
   LECTURE_PARTS.find(({ lesson }) => String(lesson) === id);
+
+/** Counted from 1, as in the outline. */
+export const numberOf = (part: LecturePart): number => LECTURE_PARTS.indexOf(part) + 1;
 
 export const partBefore = (id?: string): LecturePart | undefined =>
   LECTURE_PARTS.findLast(({ lesson }) => lesson < Number(id));

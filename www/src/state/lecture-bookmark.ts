@@ -1,0 +1,57 @@
+/** Where this tab last showed the lecture. Opening a lesson to look something up does not move it. */
+
+import type { App } from './app';
+import { numberOf, partOf } from './content/lecture';
+import { isInShortLecture, slideOfLecture } from './lecture-place';
+import { isSame } from './same';
+import { tabMemory } from './tab-memory';
+
+export interface LectureBookmark {
+  lesson: number;
+  /** Counted from 1. */
+  step: number;
+  slide?: 'summary';
+}
+
+const STORED_AS = 'dynamo-playground.lecture';
+
+/** Keeps the bookmark of each page where the browser allows no storage. */
+const bookmarks = new WeakMap<App['ui'], LectureBookmark>();
+
+function storedBookmark(): LectureBookmark | undefined {
+  try {
+    const { lesson, step, slide } = JSON.parse(tabMemory().store?.getItem(STORED_AS) ?? '');
+    if (!partOf(String(lesson)) || !Number.isInteger(step) || step < 1) return undefined;
+    return { lesson, step, ...(slide === 'summary' && { slide }) };
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns nothing if the lecture has not got beyond its first step. */
+export function lectureBookmark(ui: App['ui']): LectureBookmark | undefined {
+  const bookmark = bookmarks.get(ui) ?? storedBookmark();
+  return bookmark?.lesson === 1 && bookmark.step === 1 ? undefined : bookmark;
+}
+
+/** Moves the bookmark to the screen, if that belongs to the lecture and is not its outline. */
+export function bookmarkLecture(app: Pick<App, 'ui' | 'guide'>): void {
+  const { ui, guide } = app;
+  const part = partOf(guide.lesson);
+  const slide = slideOfLecture(app);
+  if (!part || !isInShortLecture(app) || guide.isBetweenSteps || slide === 'outline') return;
+  const bookmark = { lesson: part.lesson, step: guide.at + 1, ...(slide && { slide }) };
+  if (isSame(bookmark, bookmarks.get(ui))) return;
+  bookmarks.set(ui, bookmark);
+  try {
+    tabMemory().store?.setItem(STORED_AS, JSON.stringify(bookmark));
+  } catch {
+    // The bookmark then lasts as long as the page.
+  }
+}
+
+/** Returns such as "part 4", or "the summary". */
+export function nameOf({ lesson, slide }: LectureBookmark): string {
+  const part = partOf(String(lesson));
+  return part && !slide ? `part ${numberOf(part)}` : 'the summary';
+}
