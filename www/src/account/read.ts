@@ -2,44 +2,53 @@
 
 import { ROUNDING_MS } from '../engine/actions';
 import type { KeyView, OpView } from '../engine/types';
-import { listOf } from '../state/name-lists';
+import { listOf, withVerb } from '../state/name-lists';
 import { shortened, valueText } from '../state/text';
 import { copiesOf, holdersOf, includes, madeBy } from './copies';
 import type { Facts } from './facts';
-import { newestText } from './key';
+import { anomalyText, newestText, VALUE_CHARS_MAX } from './key';
 import { clientOf, failureText, requestText, retryText, subjectOf } from './outcome';
 import { absenceText, holdersText } from './placement';
 import { isReachable, replicasOf } from './reach';
 import type { Sentences } from './sentences';
 
-const VALUE_CHARS_MAX = 24;
-
 export function readAccount(facts: Facts, view: KeyView, read: OpView): Sentences {
   if (read.outcome !== 'ok') {
     const retry = `Reads are safe to repeat, so ${clientOf(read)} can ${retryText(facts, read)}.`;
     const required = [failureText(facts, read), newestText(facts, view)];
-    return { required, optional: read.outcome === 'pending' ? [] : [retry] };
+    const holders = holdersOf(copiesOf(facts, view, view.alive));
+    const absent = absentText(facts, holders, required[0]);
+    return { required, optional: [absent, read.outcome === 'pending' ? '' : retry] };
   }
   const heard = `${subjectOf(read)} returned ${resultText(read)}${respondersText(read)}.`;
-  const missed = view.alive.filter((one) => !includes(facts, read.versions, one));
+  // A client never receives a tombstone. Its read has missed one only if it returned what that deleted.
+  const isCurrent = read.versions.every((one) => includes(facts, view.alive, one));
+  const missed = view.alive.filter(
+    (one) => !includes(facts, read.versions, one) && !(one.deleted && isCurrent),
+  );
+  const anomaly = anomalyText(facts, view);
   const copies = copiesOf(facts, view, missed);
   const holders = holdersOf(copies);
   if (holders.length === 0) {
-    const isNewest =
-      read.versions.length > 0 &&
-      !facts.unreported?.length &&
-      read.versions.every((one) => includes(facts, view.alive, one));
+    const isNewest = read.versions.length > 0 && !facts.unreported?.length && isCurrent;
     const state = isNewest ? 'No node has anything newer.' : newestText(facts, view);
     const revealed = revealedWrite(facts, view, read);
-    return { required: [heard, revealed || state], optional: [absentReplicas(facts, view, read)] };
+    const optional = [absentReplicas(facts, view, read)];
+    return { required: [heard, anomaly || revealed || state], optional };
   }
   const kind = missed.every(({ deleted }) => deleted) ? 'tombstone' : 'version';
   const what = `a ${kind} that the read lacks`;
-  const absent = holders.filter((name) => !isReachable(facts, name));
   return {
     required: [heard, `${read.stale ? 'That is stale: ' : ''}${holdersText(facts, copies, what)}.`],
-    optional: absent.length > 0 ? [`${absenceText(facts, absent)}.`] : [],
+    optional: [absentText(facts, holders), anomaly],
   };
+}
+
+/** Names the holders that cannot be reached, unless an earlier sentence has. */
+function absentText(facts: Facts, holders: readonly string[], earlier = ''): string {
+  const absent = holders.filter((name) => !isReachable(facts, name));
+  const text = absent.length > 0 ? absenceText(facts, absent) : '';
+  return earlier.includes(text) ? '' : `${text}.`;
 }
 
 function resultText({ versions }: OpView): string {
@@ -49,9 +58,13 @@ function resultText({ versions }: OpView): string {
   return `“${shortened(valueText(version?.value), VALUE_CHARS_MAX)}”`;
 }
 
-function respondersText({ answers, started_ms, latency_ms = 0 }: OpView): string {
+function respondersOf({ answers, started_ms, latency_ms = 0 }: OpView): string[] {
   const inTime = answers.filter(({ at_ms }) => at_ms <= started_ms + latency_ms + ROUNDING_MS);
-  const names = [...new Set(inTime.map(({ node }) => node))];
+  return [...new Set(inTime.map(({ node }) => node))];
+}
+
+function respondersText(read: OpView): string {
+  const names = respondersOf(read);
   return names.length > 0 ? ` after ${listOf(names)} responded` : '';
 }
 
@@ -71,6 +84,12 @@ function absentReplicas(facts: Facts, view: KeyView, read: OpView): string {
   const absent = replicasOf(facts, view).filter((name) => !isReachable(facts, name));
   const isSkipped = absent.every((name) => read.answers.every(({ node }) => node !== name));
   if (absent.length === 0 || read.answers.length === 0) return '';
+  const replicas = replicasOf(facts, view);
+  const fallbacks = respondersOf(read).filter((name) => !replicas.includes(name));
+  if (fallbacks.length > 0) {
+    const served = withVerb(fallbacks, 'served as a fallback node', 'served as fallback nodes');
+    return `${absenceText(facts, absent)}, and ${served}.`;
+  }
   const reason = isSkipped ? `, but the read needed only R = ${read.need}` : '';
   return `${absenceText(facts, absent)}${reason}.`;
 }

@@ -1,16 +1,16 @@
 /** The account of a put or a delete. */
 
-import type { KeyView, OpView } from '../engine/types';
+import type { KeyView, OpView, Version } from '../engine/types';
 import { acknowledgementsOf } from '../state/acknowledgements';
 import { lastsAt } from '../state/changes';
 import { faultOf } from '../state/faults';
 import { listOf, withVerb } from '../state/name-lists';
-import { type Copies, copiesOf, holdersOf, isSuperseded, madeBy } from './copies';
+import { type Copies, copiesOf, holdersOf, includes, isSuperseded, madeBy } from './copies';
 import { type Facts, lossSince } from './facts';
 import { keyText } from './key';
-import { clientOf, failureText, faultDuring, retryText, subjectOf } from './outcome';
+import { clientOf, failureText, faultDuring, requestText, retryText, subjectOf } from './outcome';
 import { absenceText, consequences, holdersText, untilReturn } from './placement';
-import { isReachable, replicasOf } from './reach';
+import { hasLostDiskSince, isReachable, replicasOf } from './reach';
 import type { Sentences } from './sentences';
 
 export function writeAccount(facts: Facts, view: KeyView, write: OpView): Sentences {
@@ -25,7 +25,10 @@ export function writeAccount(facts: Facts, view: KeyView, write: OpView): Senten
   const isReplaced = isSuperseded(facts, view, write, made);
   if (made.versions.length === 0) {
     const fate = isReplaced ? ['Another write has superseded it.'] : absence(facts, write);
-    return { required: [heard, ...fate] };
+    return {
+      required: [heard, ...fate],
+      optional: [isReplaced ? '' : unsyncedText(facts, write, copies)],
+    };
   }
   const what = write.kind === 'delete' ? 'its tombstone' : 'it';
   const opening = { ok: '', pending: 'So far, ', timeout: 'Yet ' }[write.outcome];
@@ -41,19 +44,63 @@ export function writeAccount(facts: Facts, view: KeyView, write: OpView): Senten
       required,
       optional: [
         ...twins,
+        unsyncedText(facts, write, copies),
+        siblingText(facts, view, made.versions),
         ...consequences(facts, view, copies, write),
         hasTwins ? '' : substitution(facts, view, write),
       ],
     };
   const holders = holdersOf(copies);
   const lesson = holders.some((name) => isReachable(facts, name))
-    ? advice(facts, write)
+    ? advice(facts, write, made.versions)
     : `${absenceText(facts, holders)}, so reads can miss it ${untilReturn(holders)}. Then it can appear, despite the timeout.`;
   return { required: [...required, lesson], optional: twins };
 }
 
-const advice = (facts: Facts, write: OpView): string =>
-  `The timeout means “unknown”: ${clientOf(write)} should read ${keyText(facts)} before trying again.`;
+/** Returns the latest successful read of a write's key that began after the write. */
+const readSince = ({ requests }: Facts, write: OpView): OpView | undefined =>
+  requests.find(
+    ({ key, kind, outcome, started_ms }) =>
+      key === write.key && kind === 'get' && outcome === 'ok' && started_ms > write.started_ms,
+  );
+
+/** `own` are the stored versions that the write has made. */
+function advice(facts: Facts, write: OpView, own: readonly Version[] = []): string {
+  const read = readSince(facts, write);
+  const meaning = 'The timeout means “unknown”';
+  if (!read)
+    return `${meaning}: ${clientOf(write)} should read ${keyText(facts)} before trying again.`;
+  const isShown =
+    write.kind === 'delete'
+      ? read.versions.every(({ deleted }) => deleted)
+      : own.some((one) => includes(facts, read.versions, one));
+  return `${meaning}, and ${requestText(read)} ${isShown ? 'showed that it took effect' : 'did not find it'}.`;
+}
+
+/** Explains a card that showed the write, and was empty once its node had crashed. */
+function unsyncedText(facts: Facts, write: OpView, copies: Copies): string {
+  const { answers, started_ms } = write;
+  const [first] = answers;
+  if (!first || facts.snap.live || holdersOf(copies).includes(first.node)) return '';
+  const isKilled = facts.snap.actions.some(
+    ({ kind, nodes, from_ms }) =>
+      kind === 'kill' &&
+      nodes.includes(first.node) &&
+      from_ms >= first.at_ms &&
+      answers.every((one) => one === first || one.at_ms > from_ms),
+  );
+  const isGone =
+    isKilled && !first.stands_in_for && !hasLostDiskSince(facts, first.node, started_ms);
+  return isGone ? `${first.node} went down before its copy was on its disk.` : '';
+}
+
+/** Names those who store a sibling of the write, which a retry after a timeout can leave behind. */
+function siblingText(facts: Facts, view: KeyView, own: readonly Version[]): string {
+  const others = view.alive.filter((one) => !includes(facts, own, one));
+  const holders = holdersOf(copiesOf(facts, view, others));
+  if (holders.length === 0 || holders.some((name) => isReachable(facts, name))) return '';
+  return `${withVerb(holders, 'has', 'have')} a concurrent version, which reads will return as a sibling.`;
+}
 
 /** A node that is no replica forwards a write to the first replica that responds. */
 function substitution(facts: Facts, view: KeyView, write: OpView): string {
@@ -98,6 +145,7 @@ function absence(facts: Facts, write: OpView): string[] {
     const now = Number(snap.state.now_ms);
     const mayArrive = snap.actions.some((one) => faultOf(one)?.delays && lastsAt(one, now));
     if (mayArrive) return ['No node stores it so far.', ...next];
+    if (readSince(facts, write)) return ['No node stores it. The write is gone.'];
     const client = clientOf(write);
     return [`No node stores it. The write is gone, but ${client} cannot know that without a read.`];
   }

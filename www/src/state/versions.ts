@@ -33,3 +33,12 @@ export function history(view: KeyView, ops: readonly OpView[], most: number): Co
 /** Whether no counter of `older` exceeds that of `newer`. A missing counter is zero. */
 export const descendsFrom = (newer: Version['clock'], older: Version['clock']): boolean =>
   Object.entries(older).every(([actor, counter]) => counter <= (newer[actor] ?? 0));
+
+/** Counters alone cannot order dotted versions, so this asks what a delete's client had seen. */
+export function wasDeleted(requests: readonly OpView[], key: string, version?: Version): boolean {
+  const ops = requests.filter((op) => op.key === key && op.outcome === 'ok');
+  const deletes = ops.filter(({ kind }) => kind === 'delete');
+  const seen = ops.filter(({ id }) => deletes.some(({ context }) => context === id));
+  if (!version || version.deleted) return false;
+  return seen.some(({ versions }) => versions.some((one) => nameOf(one) === nameOf(version)));
+}

@@ -1,6 +1,6 @@
 /** Collects what the panel's words depend on from a simulated run. */
 
-import { nodeOf } from '../engine/actions';
+import { changesMembership, nodeOf } from '../engine/actions';
 import type { RunAction } from '../engine/types';
 import { hasLeft } from '../state/members';
 import type { RunView } from '../state/run-store';
@@ -19,6 +19,17 @@ function impairmentsOf(faults: readonly RunAction[], members: number): string[] 
     clause(nodes, one, many, members),
   );
   return clauses.map((text) => `${text}.`);
+}
+
+/** Returns nothing unless an incident has one removal, and the run still has all its marks. */
+function takeoverOf(run: RunView): ShopSituation['takeover'] {
+  const [removal, another] = run.incident?.causes.filter(changesMembership) ?? [];
+  const [oldest] = run.marks;
+  if (removal?.kind !== 'leave' || another || !oldest || oldest.at_ms > removal.from_ms)
+    return undefined;
+  const moves = run.marks.filter(({ kind, at_ms }) => kind === 'moved' && at_ms >= removal.from_ms);
+  const by = new Set(moves.flatMap(({ peer = -1 }) => run.nodeName(peer) || []));
+  return by.size > 0 ? { from: nodeOf(removal), by: [...by].sort() } : undefined;
 }
 
 export function situationOf(run: RunView): ShopSituation | null {
@@ -44,6 +55,7 @@ export function situationOf(run: RunView): ShopSituation | null {
     ring,
     crashed: ring.nodes.flatMap(({ name }) => (state.nodes[name]?.state === 'crashed' ? name : [])),
     settings: run.settings,
+    takeover: takeoverOf(run),
     tints: zoneTints(run.snap),
     isProduction: run.settings.profile === 'production',
     hasTimeline: true,

@@ -37,6 +37,8 @@ export interface ShopSituation extends Situation {
   /** The nodes that have crashed. A paused node is down, but is not among them. */
   crashed: readonly string[];
   settings: Pick<RunSettings, 'failure_detection' | 'load_shedding'>;
+  /** The node whose removal was the latest change of membership, and who has taken its ranges. */
+  takeover?: { from: string; by: readonly string[] };
   /** The number of each node's colour, if that is not its index. */
   tints?: readonly number[];
   /** How many more nodes a real ring can take. */

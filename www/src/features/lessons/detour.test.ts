@@ -58,7 +58,7 @@ test('after the coordinator dies in mid-write, a read finds the write, and the s
 test('a coordinator that dies before it sends anything is replaced, and is no part of the quorum', async () => {
   const { act, run } = await playing(1, 3, 1005.8);
   expect(await act(kill('A'))).toBe(
-    'Ann’s write succeeded without A. B and C store it, and D keeps a hint until A returns. B coordinated it in place of A.',
+    'Ann’s write succeeded without A. B and C store it, and D keeps a hint until A returns. A went down before its copy was on its disk. B coordinated it in place of A.',
   );
   expect(run.snap.ops[0].answers[0].node).toBe('A');
   expect(quorumOf(run, run.snap.ops[0]).replies.map(({ name }) => name)).toEqual(['B', 'C']);

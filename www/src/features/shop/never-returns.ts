@@ -1,7 +1,7 @@
 /** A thing to try: Dynamo treats no failure as permanent until an operator says so (§4.8.1). */
 
 import { plural } from '../../../shared/prose.ts';
-import { nodeOf } from '../../engine/actions';
+import { nodeOf, ROUNDING_MS } from '../../engine/actions';
 import type { RunAction } from '../../engine/types';
 import { FAULTS } from '../../state/faults';
 import type { Situation } from '../../state/situation';
@@ -48,7 +48,7 @@ export function whileAbsent(ring: ShopRing, situation: ShopSituation): Prompt | 
   const { hinted, under_replicated, offline } = situation.report.health.keys;
   const short = hinted + under_replicated + offline;
   const carts = `${count(short, situation.noun)} ${plural(short, 'is', 'are')}`;
-  if (situation.now < kill.from_ms + WAIT_MS) {
+  if (situation.now < kill.from_ms + WAIT_MS - ROUNDING_MS) {
     return {
       text: `${node} is down, so ${carts} short of a replica. Will Dynamo replace ${node} by itself?`,
       offer: { label: 'Wait a minute', act: () => clock.pass(WAIT_MS) },

@@ -1,9 +1,11 @@
 /** Runs the things to try on the real simulator, by the main button and by other commands. */
 
 import { expect, test } from 'vitest';
+import { listed } from '../../../shared/prose.ts';
 import { pausedShop } from '../../state/paused-shop.test-support';
 import { SHOP, withPlacement } from '../../state/shop/scenario';
 import { EAST_CUT_OFF, HALVES, kill, restart } from '../../state/shop.test-support';
+import { largeNumber } from '../../ui/ring/large-number';
 import { zoneActions } from './causes';
 import { NEVER_RETURNS } from './never-returns';
 import { QUIET_PAGE, openedShop as shop } from './test-support';
@@ -68,14 +70,31 @@ test('a dead node’s carts stay short until it is removed, and only that ticks 
   await press('Wait a minute');
   expect([short(), done()]).toEqual([carts, ['Kill a node']]);
   expect(prompt().text).toMatch(`${carts} carts are still short of a replica.`);
+  const keysOf = (node) => Object.keys(app.run.snap.state.nodes[node].keys).length;
+  const before = [...'ABCDFGHIJKL'].map((node) => [node, keysOf(node)]);
   await press('Remove E');
   const removed_ms = situation().now;
-  while (prompt().offer.label !== 'Next thing to try') await play(500);
+  while (prompt().offer.label !== 'Next thing to try') {
+    const { value, words } = largeNumber(app.run, situation().report, 'shop');
+    expect(`${value} ${words}`).toMatch(`of ${carts} replicas moved`);
+    await play(500);
+  }
+  const heirs = before.flatMap(([node, keys]) => (keysOf(node) > keys ? node : []));
+  expect(prompt().text).toMatch(`${listed(heirs)} took over E’s carts.`);
   const [, seconds] = /^Every cart had its replicas again ([\d.]+) s after E’s removal\.$/.exec(
     things.results.get(NEVER_RETURNS.title),
   );
   expect(Math.abs(situation().now - removed_ms - 1000 * seconds)).toBeLessThan(600);
   expect(short()).toBe(0);
+});
+
+test('one wait is enough in a paused shop, at whatever moment the node died', async () => {
+  const { things, situation, prompt, press, play } = await shop();
+  await play(1096.0000009);
+  things.choose(NEVER_RETURNS, situation());
+  await press('Kill E for good');
+  await press('Wait a minute');
+  expect(prompt().offer.label).toBe('Remove E');
 });
 
 test.each([

@@ -7,6 +7,7 @@ import { shoppersOf } from '../../state/shop/traffic';
 import type { Situation } from '../../state/situation';
 import { count } from '../../state/text';
 import { caption, hasLostDisk, isAboutMembership, lostKeys, reason } from '../../ui/health-words';
+import { groupOf } from '../../ui/node-groups';
 import type { ShopSituation } from '../../ui/shop-ring';
 import { movedText } from './rush-words';
 
@@ -127,7 +128,11 @@ function wholeSentence(situation: ShopSituation): string {
       health.status === 'healthy' &&
       isAboutMembership(situation) &&
       situation.actions.at(-1)?.kind !== 'traffic';
-    return hasMoved ? `${movedText(situation)} ${caption(situation)}` : caption(situation);
+    const { takeover, noun } = situation;
+    const moved = takeover
+      ? `${groupOf(takeover.by)} took over ${takeover.from}’s ${noun}s.`
+      : movedText(situation);
+    return hasMoved ? `${moved} ${caption(situation)}` : caption(situation);
   }
   const cause = reason(situation);
   if (shoppersOf(situation.actions)?.requests_per_second === 0) {

@@ -366,7 +366,9 @@ export class Oracle {
     ],
     [
       '^The (read|write) fails .*: (.{12})',
-      (kind, reason) => this.#has(`^The ${kind} .*: ${reason}`, true),
+      (kind, reason = '') =>
+        this.#has(`^The ${kind} .*: ${reason}`, true) ||
+        (reason.includes(' never got') && this.#has(`^The ${kind} .*: ${reason[0]} did not`, true)),
     ],
     [
       '^This quorum does not count.* (read|write) needed (\\w+) of @',

@@ -1,7 +1,7 @@
 /** The steps of one request: who was asked, who answered with what, and what the client got. */
 
 import type { TracedCall, TracedRequest } from '../../engine/types';
-import { duration } from '../../state/text';
+import { duration, isSilence } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
 import { affecting, OUTAGES } from './actions';
 import { distinct, endOf, type Facts } from './facts';
@@ -92,9 +92,20 @@ function answersOf(facts: Facts, read: TracedRequest): string {
   return `${clauses.join(', and ')}.`;
 }
 
+/** The client sees only that its own node is silent, although that may be waiting for a dead one. */
+function reasonOf(facts: Facts, request: TracedRequest): string {
+  const { error, via, coordinator, forwards } = request;
+  const awaited = coordinator ?? forwards.at(-1)?.node ?? null;
+  const isBlameless = !wasDown(facts, request, via) && wasDown(facts, request, awaited);
+  if (!isSilence(error) || !isBlameless || via === null || awaited === null)
+    return error.replace('only 0', 'no');
+  const { names } = wordsOf(facts);
+  return `${names(via)} never got the result from ${names(awaited)}`;
+}
+
 function resultOf(facts: Facts, request: TracedRequest): string {
   const { subject, contents, person } = wordsOf(facts);
-  const { is_read, outcome, error, quorum, versions, client, started_ms } = request;
+  const { is_read, outcome, quorum, versions, client, started_ms } = request;
   const took = endOf(request) - started_ms;
   if (outcome === 'failed') {
     const answered = nodesOf(answeredBy(request, endOf(request)));
@@ -109,7 +120,7 @@ function resultOf(facts: Facts, request: TracedRequest): string {
       silent.length > 0 && `${subject(silent, 'does', 'do')} not respond.`,
       empty.length > 0 &&
         `${subject(empty, 'finds', 'find')} nothing, which does not count while a replica may have a copy.`,
-      `The ${is_read ? 'read' : 'write'} fails ${took ? `after ${duration(took)}` : 'at once'}: ${error.replace('only 0', 'no')}.`,
+      `The ${is_read ? 'read' : 'write'} fails ${took ? `after ${duration(took)}` : 'at once'}: ${reasonOf(facts, request)}.`,
     );
   }
   const isSame = request.calls.every(
@@ -165,7 +176,7 @@ function rounds(facts: Facts, request: TracedRequest): [number, string][] {
     return [
       at_ms,
       sentences(
-        `After ${duration(at_ms - first)}, ${names(handler)}`,
+        `After ${duration(at_ms - request.started_ms)}, ${names(handler)}`,
         silent.length > 0 && lack,
         `${acts}.`,
       ),
@@ -202,7 +213,7 @@ export function requestSteps(facts: Facts, request: TracedRequest, to_ms = endOf
       sentences(
         previous &&
           hasTimedOut &&
-          `${names(previous.node)} has not answered after ${duration(waited_ms)}.`,
+          `${names(previous.node)} has not answered after ${duration(sent_ms - started_ms)}.`,
         `${names(from)} forwards the write to ${names(...nodesOf(calls))}${agree(calls, '', ' in turn')}, ${fate}.`,
       ),
     ];

@@ -139,7 +139,7 @@ test.each([
   [
     /sends the write/,
     kill('G'),
-    /^[^\n]*\nThe write fails after 2 s[^\n]*\nThe coordinator G went down.*Yet G/,
+    /^[^\n]*\nThe write fails after 2 s: D never got the result from G\.\nThe coordinator G went down.*Yet G/,
   ],
   [
     /adds/,
@@ -194,6 +194,27 @@ test('faults add up, a step back undoes one, and a refused one changes nothing',
   expect(app.ui.notice).toMatch(/at most 8 faults/);
   await stories.undoOffer().act();
   expect([stories.story, player.at, app.run.frame.digest]).toEqual([story, at, digest]);
+});
+
+test('the steps of a request count their times from its start', async () => {
+  const { app, stories } = await sloppyWrite(/forwards/);
+  await app.actions.act(kill('G'));
+  const { steps } = stories.story;
+  const timed = steps.filter(({ text }) => /after \d+ ms/i.test(text));
+  expect(timed.length).toBeGreaterThan(1);
+  for (const { text, at_ms, request } of timed)
+    expect(Number(/after (\d+) ms/i.exec(text)[1]), text).toBeCloseTo(
+      at_ms - request.started_ms,
+      -1,
+    );
+});
+
+test('what really happened does not repeat the account', async () => {
+  const { app, stories } = await sloppyWrite(/sends the write/);
+  await app.actions.act(kill('A'));
+  const { text, reality } = stories.story.steps.at(-1);
+  expect(text).toMatch(/succeeded without E and F/);
+  expect(reality).toBe('The same, without the fault.');
 });
 
 test('what really happened stays the same after a second fault', async () => {

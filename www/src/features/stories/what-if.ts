@@ -129,7 +129,9 @@ export async function whatIf(
         ...requestSteps(facts, request, at_ms).filter((it) => it.at_ms > now),
       ]
     : [];
-  const ending = { ...pictured(goesOn ? at_ms : now, joined(account)), reality: real.text };
+  const text = joined(account);
+  const reality = text.includes(real.text) ? 'The same, without the fault.' : real.text;
+  const ending = { ...pictured(goesOn ? at_ms : now, text), reality };
   const shown = facts.copiesAt(now).flatMap(({ versions }) => versions);
   const sequel = staged(facts, { title, key, steps: [...steps, ending] }, shown).steps;
   return {

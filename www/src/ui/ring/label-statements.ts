@@ -5,7 +5,7 @@
 
 import type { Holder, KeyView, OpView, Version } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
-import { descendsFrom, makerOf, nameOf } from '../../state/versions';
+import { descendsFrom, makerOf, nameOf, wasDeleted } from '../../state/versions';
 import { stateWord } from '../names';
 import { hasLostBuffer, latestCrash, lostWrite } from './losses';
 
@@ -61,15 +61,6 @@ function withoutOlderHints(held: Holder[], view: KeyView): Holder[] {
   return current.length > 0 && held.every(({ kind }) => kind === 'hint') ? current : held;
 }
 
-/** Counters alone cannot order dotted versions, so this asks what the delete's client had seen. */
-function wasDeleted(run: RunView, { key }: KeyView, [version]: readonly Version[]): boolean {
-  const ops = run.snap?.ops.filter((op) => op.key === key && op.outcome === 'ok') ?? [];
-  const deletes = ops.filter(({ kind }) => kind === 'delete');
-  const seen = ops.filter(({ id }) => deletes.some(({ context }) => context === id));
-  if (!version || version.deleted) return false;
-  return seen.some(({ versions }) => versions.some((one) => nameOf(one) === nameOf(version)));
-}
-
 /** Returns a statement for each node that stores the key, or should, or was asked for it. */
 export function copyStatements(
   run: RunView,
@@ -114,7 +105,9 @@ export function copyStatements(
         (losers.has(node) && !hasBuffer && Boolean(run.snap?.state.counters.disks_lost)) ||
         (isDown && crash === 'erase'),
       isRestored: crash === 'restore',
-      isResurrected: freshness(versions, view) === 'current' && wasDeleted(run, view, versions),
+      isResurrected:
+        freshness(versions, view) === 'current' &&
+        wasDeleted(run.snap?.ops ?? [], view.key, versions[0]),
       loss: versions.length === 0 && hasLostBuffer(run, view, node) ? { is: 'buffer' } : lost,
     };
   });

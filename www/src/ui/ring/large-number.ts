@@ -2,6 +2,7 @@
 
 import { plural } from '../../../shared/prose.ts';
 import type { HealthReport, SideOutcomes } from '../../engine/types';
+import { hasLeft } from '../../state/members';
 import { failedChanges, percent, staleReads } from '../../state/outcomes';
 import type { RunView } from '../../state/run-store';
 import { type Progress, progressOf, wordsOfWork } from '../../state/shop/progress';
@@ -88,7 +89,12 @@ export function largeNumber(run: RunView, report: HealthReport, purpose: Purpose
       return { value: share(keys.lost, total), words: `${nouns} lost`, brief: `${nouns} lost` };
     if (hasChanges && hasFault(run, report)) return failures(report, purpose);
   }
-  const progress = status === 'recovering' && progressOf(report, run.settings.hinted_handoff);
+  // A removed node's hints are readdressed to all of a key's replicas, so their number says little.
+  const isReaddressed = report.recovery?.hints.some(
+    ({ target }) => run.snap && hasLeft(run.snap.ring, run.nodeName(target)),
+  );
+  const countsHints = run.settings.hinted_handoff && !(isReaddressed && report.rebalancing);
+  const progress = status === 'recovering' && progressOf(report, countsHints);
   if (progress) return caughtUp(progress, nounOf(run));
   return {
     value: share(keys.replicated, total),

@@ -1,0 +1,134 @@
+/** Accounts after several moves, where a sentence that was true earlier has become false. */
+
+import { expect, test, vi } from 'vitest';
+import { named } from '../../account/oracle.test-support';
+import { isolate, kill, playing } from './detour.test-support';
+
+vi.stubGlobal('dynamoAnimations', 'hold');
+
+const erase = (node) => ({ crash: { node, disk: 'lose' } });
+const read = (via) => ({ get: { key: 'cart:ann', via, client: 'Ann' } });
+
+test('a rejection is told in the past tense once its node is back', async () => {
+  const { act, press } = await playing(2, 2);
+  expect(await act(kill('A'))).toContain('was rejected: node A is down.');
+  expect(await press('Restart A')).not.toMatch(/\bA is down/);
+});
+
+test('a client that has read is no longer told to read', async () => {
+  const { act, press } = await playing(1, 3, 1006.5);
+  expect(await act(kill('A'))).toContain('Ann should read the cart');
+  await press('Read the cart');
+  expect(await press('Restart A')).toContain('Ann’s read showed that it took effect.');
+});
+
+test('a read that a tombstone has emptied does not lack that tombstone', async () => {
+  const { act } = await playing(15, 2);
+  expect(await act(kill('A'))).toMatch(
+    /^Bob’s read returned nothing .*\. A(, B and C| and B) store the tombstone of the cart\./,
+  );
+});
+
+test('an older version is not called the newest while an acknowledged write is lost', async () => {
+  const { act, press } = await playing(2, 4);
+  await act(erase('A'));
+  await act(erase('B'));
+  const lost = 'The acknowledged write of “milk, eggs” is lost.';
+  expect(await act(erase('D'))).toContain(`C stores an older version of the cart. ${lost}`);
+  await act({ restart: { node: 'C' } });
+  expect(await press('Read the cart')).toContain(lost);
+  expect(await press('Add eggs')).not.toContain('lost');
+});
+
+test('the account says that a deleted value is back, as its cards do', async () => {
+  const { act, press, guide } = await playing(15, 5);
+  await guide.choose(0);
+  await guide.toEnd();
+  const isBack = 'That value was deleted, but it is back';
+  expect(await act(kill('A'))).toContain(isBack);
+  expect(await press('Read the cart')).toContain(isBack);
+});
+
+test('a read names the fallback nodes that served it', async () => {
+  const { act, guide } = await playing(1, 3, 1001);
+  await guide.toEnd();
+  for (const node of 'ABC') await act(kill(node));
+  expect(await act(read('D'))).toMatch(/A, B and C are down\./);
+  const empty = await playing(1, 3);
+  await empty.act({ get: { key: 'cart:ann', via: 'D' } });
+  for (const node of 'ABC') await empty.act(kill(node));
+  await empty.press('Add milk');
+  expect(await empty.act(read('D'))).toMatch(
+    /A, B and C are down, and D and [EF] served as fallback nodes\./,
+  );
+});
+
+test('a version that exists only as a hint is not ascribed to the replicas', async () => {
+  const { act, run } = await playing(2, 1);
+  await act({ put: { key: 'cart:ann', value: 'tea', via: 'A' } });
+  for (const node of 'ABC') await act(kill(node));
+  await act({ put: { key: 'cart:ann', value: 'jam', via: 'D' } });
+  await act(kill('F'));
+  const text = await act(read('F'));
+  const holders = run.snap.key.holders.filter(({ kind }) => kind === 'replica');
+  expect(holders.flatMap(({ versions }) => versions.map(({ value }) => value))).not.toContain(
+    'jam',
+  );
+  expect(text).toContain('A concurrent version exists only as a hint.');
+});
+
+test('a failed read says that the nodes with the newest version are down', async () => {
+  const { act } = await playing(2, 4);
+  for (const node of 'ABDEF') await act(kill(node));
+  expect(await act(read('A'))).toMatch(/the newest version.*A, B and D are down\./);
+});
+
+test.each([
+  [1, 3, 'ACB'],
+  [2, 2, 'BDA'],
+  [2, 4, 'ABE'],
+  [3, 1, 'AEB'],
+  [3, 1, 'DAB'],
+  [5, 3, 'CBA'],
+])(
+  'in %i.%i, after kills of %s, the only nodes that store it are said to be down',
+  async (lesson, step, nodes) => {
+    const { act, run } = await playing(lesson, step);
+    let text = '';
+    for (const node of nodes) text = await act(kill(node));
+    const stores = named(text.replace('No node stores', ''), '$ stores? ');
+    const isServed = stores.some((node) => run.snap.state.nodes[node].state === 'up');
+    const down = named(text, '$ (?:is|are) down');
+    expect(isServed ? [] : stores.filter((node) => !down.includes(node)), text).toEqual([]);
+  },
+);
+
+test('a copy that a kill took from its card was not yet on the disk', async () => {
+  const { act, run } = await playing(1, 3, 1005.8);
+  const hasCopy = () => run.snap.key.holders.some(({ node }) => node === 0);
+  expect(hasCopy()).toBe(true);
+  expect(await act(kill('A'))).toContain('A went down before its copy was on its disk.');
+  expect(hasCopy()).toBe(false);
+  const earlier = await playing(1, 3, 1005);
+  expect(await earlier.act(kill('A'))).not.toContain('disk');
+  const alone = await playing(2, 2, 2500.01);
+  expect(await alone.act(kill('A'))).toContain('before its copy was on its disk.');
+});
+
+test('a retry that cannot see the first write announces the sibling', async () => {
+  const { act, press, run } = await playing(2, 2, 2500.01);
+  await act(isolate('A'));
+  const text = await press('Read, then retry');
+  expect(run.snap.key.alive.map(({ value }) => value)).toEqual(['milk, eggs', 'milk, eggs']);
+  expect(text).toContain('A has a concurrent version, which reads will return as a sibling.');
+});
+
+test('Back to step works after the way back has failed once', async () => {
+  const { act, guide, run, playback } = await playing(2, 2);
+  const { kept } = run;
+  await act(kill('A'));
+  vi.spyOn(playback, 'returnTo').mockRejectedValueOnce(new Error('The engine is busy.'));
+  await expect(guide.detour.end()).rejects.toThrow('busy');
+  await guide.detour.end();
+  expect([guide.detour, run.kept]).toEqual([null, kept]);
+});
