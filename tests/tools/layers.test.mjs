@@ -13,6 +13,7 @@ import { inRoot, root } from '../../tools/lib/paths.mjs';
 const BELOW_FEATURES = [
   'engine',
   'engine/peer',
+  'state/outlook',
   'state/content',
   'state/shop',
   'state/guide',

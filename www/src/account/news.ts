@@ -82,15 +82,17 @@ export function noticedText(
   );
   if (own.length === 0) return hasFault ? [`No node suspects ${node} yet.`] : [];
   const last_ms = Math.max(...own.map(({ at_ms }) => at_ms));
-  const after = last_ms > from_ms ? ` after ${duration(last_ms - from_ms)}` : '';
+  const after = last_ms > from_ms ? `After ${duration(last_ms - from_ms)}` : 'By now';
   if (own[0]?.kind === 'recovery')
-    return [`${counted(own.length, 'node')} stopped suspecting ${node}${after}.`];
+    return [
+      `${after}, ${counted(own.length, 'node has', 'nodes have')} stopped suspecting ${node}.`,
+    ];
   const who =
     own.length === audience.length && own.length > 1
-      ? `All ${own.length}`
+      ? `all ${own.length}`
       : `${own.length} of ${audience.length}`;
   const suspect = `${who} ${plural(audience.length, 'node', 'nodes')} ${plural(own.length, 'suspects', 'suspect')} ${node}`;
   const reasons = [...new Set(own.flatMap(({ by }) => REASONS[by] ?? []))].sort();
   const why = reasons.length > 0 ? `, because ${reasons.join(', or ')}` : '';
-  return [`${suspect}${after}${why}.`, `${suspect}${why}.`, `${suspect}.`];
+  return [`${after}, ${suspect}${why}.`, `${after}, ${suspect}.`];
 }

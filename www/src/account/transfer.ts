@@ -102,6 +102,6 @@ function servedText(facts: Facts, missing: readonly string[]): string {
     (key) => !holdersOf(facts, key).some((name) => isReachable(facts, name)),
   );
   return length === 0
-    ? `Other nodes keep serving ${plural(missing.length, 'that key', 'those keys')}.`
+    ? `Other nodes keep serving the missing ${plural(missing.length, 'key', 'keys')}.`
     : `${counted(length, 'key is', 'keys are')} on no reachable node.`;
 }

@@ -36,7 +36,7 @@ interface World {
   actions: readonly RunAction[];
   state: WorldState;
   now: number;
-  /** The selected node. Its join or removal is preferred while the news of it spreads. */
+  /** The selected node. Its join or removal is preferred until other news has come after its spread. */
   selected?: number;
 }
 
@@ -69,10 +69,10 @@ export function latestNews(sim: Sim, world: World): News | null {
   const own = subjects.find(
     ({ kind, name }) => name === selected && (kind === 'join' || kind === 'leave'),
   );
-  const news = newsOf(sim, world, own);
-  return news?.informed.length && news.uninformed.length
-    ? news
-    : newsOf(sim, world, subjects.at(-1));
+  const latest = newsOf(sim, world, subjects.at(-1));
+  const news = own === subjects.at(-1) ? null : newsOf(sim, world, own);
+  if (!news?.informed.length) return latest;
+  return news.uninformed.length > 0 || news.updated_ms > (latest?.updated_ms ?? 0) ? news : latest;
 }
 
 function newsOf(sim: Sim, world: World, subject?: Subject): News | null {
