@@ -43,11 +43,35 @@ test('in a presented step, a killed coordinator gets an account, and the clicker
 test('on a phone, a detour’s ways on are in sight, and a reload leaves it', async ({ page }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const ring = await killCoordinator(page, false);
-  for (const label of ['Read the cart', 'Restart A', 'Back to step 3'])
+  for (const label of ['Read the cart', 'Read, then retry', 'Restart A', 'Back to step 3'])
     await expect(ring.button(label)).toBeInViewport({ ratio: 1 });
   await page.reload();
   await expect(page.locator('.choice.true')).toContainText('It forwards the write');
   await expect(ring.node('A')).toHaveAccessibleName(/, up,/);
+});
+
+test('on a phone, one click after a rejection saves the write', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('/?lesson=2&step=2');
+  const ring = new Playground(page);
+  await ring.act('A', 'Kill A');
+  await expect(accountIn(page)).toContainText('was rejected');
+  await expect(accountIn(page)).toBeInViewport({ ratio: 1 });
+  for (const label of ['Try again through B', 'Restart C', 'Restart A', 'Back to step 2'])
+    await expect(ring.button(label)).toBeInViewport({ ratio: 0.99 });
+  await ring.button('Try again through B').click();
+  await expect(accountIn(page)).toContainText('Ann’s write succeeded');
+  await expect(page.getByRole('img', { name: /^Ann/ })).toHaveAccessibleName(/eggs.*Saved/);
+});
+
+test('the first minute says so if its account cannot be downloaded', async ({ page }) => {
+  await page.route(/later-account/, (route) => route.abort());
+  await page.goto('/');
+  const ring = new Playground(page);
+  await ring.button('Add milk').click();
+  await expect(ring.button('Kill C')).toBeVisible();
+  await ring.act('B', 'Lose the disk');
+  await expect(page.getByTestId('caption')).toContainText('could not be loaded');
 });
 
 test('a step is paused and continued by its button, and by Space', async ({ page }) => {

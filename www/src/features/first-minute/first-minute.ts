@@ -12,6 +12,7 @@ import { tied } from '../../state/content/format';
 import { CART } from '../../state/content/scenarios';
 import { isFirstMinute, isLearn } from '../../state/layout';
 import { TO_SHOP, toLesson } from '../../state/place';
+import { notLoaded } from '../../state/text';
 import { isMoving } from '../../state/ways';
 import { mainButton } from '../../ui/main-button';
 import { ARTICLE, ARTICLE_TITLE, hasManual } from '../../ui/manual';
@@ -29,11 +30,12 @@ export class FirstMinute {
   #hasQueued = false;
   #awaitAccount = (_: Facts): string => {
     this.#lookAhead();
-    return 'One moment…';
+    return this.#download === 'failed' ? notLoaded('The explanation') : 'One moment…';
   };
   /** Replaced once the account has loaded. No request needs it before the first command. */
   #accountOf = this.#awaitAccount;
-  #isAccountRequested = false;
+  /** Of the account. After a failure, the next command tries again. */
+  #download: 'due' | 'requested' | 'failed' = 'due';
   /** Loads with the account. */
   #ahead: CartOutlook | undefined;
   #isLooking = false;
@@ -51,6 +53,7 @@ export class FirstMinute {
       this.#isFollowing = false;
     });
     ui.on('command', () => {
+      if (this.#download === 'failed') this.#download = 'due';
       if (isFirstMinute(app)) this.#loadAccount();
       if (isFirstMinute(app) && !this.#isPaused && !playback.player.playing) this.#play();
     });
@@ -123,8 +126,8 @@ export class FirstMinute {
 
   #loadAccount(): void {
     const { ui } = this.app;
-    if (this.#isAccountRequested) return;
-    this.#isAccountRequested = true;
+    if (this.#download !== 'due') return;
+    this.#download = 'requested';
     const load = async (): Promise<void> => {
       const { accountOf, CartOutlook } = await import('./later');
       this.#accountOf = accountOf;
@@ -132,7 +135,10 @@ export class FirstMinute {
       if (this.#isFollowing) this.#play();
       ui.changed();
     };
-    ui.guard(load());
+    load().catch(() => {
+      this.#download = 'failed';
+      ui.changed();
+    });
   }
 
   #lookAhead(): void {
