@@ -90,7 +90,8 @@ test('a dead node’s carts stay short until it is removed, and only that ticks 
 
 test('one wait is enough in a paused shop, at whatever moment the node died', async () => {
   const { things, situation, prompt, press, play } = await shop();
-  await play(1096.0000009);
+  // A minute after this moment, the sum in milliseconds is rounded up.
+  await play(2536);
   things.choose(NEVER_RETURNS, situation());
   await press('Kill E for good');
   await press('Wait a minute');
