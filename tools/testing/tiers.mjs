@@ -124,6 +124,7 @@ export const TIERS = {
       spec('lessons/lessons', 'lesson 2 by keyboard'),
       spec('lessons/lessons-legible'),
       spec('lessons/present', 'window follows the wall'),
+      spec('lessons/recovery', 'gossip goes on'),
       spec('real-rings/live', 'the first minute runs on six workers'),
       spec('real-rings/live', 'that an earlier release stored'),
       spec('real-rings/live-edge', 'runs on six Durable Objects'),

@@ -6,7 +6,7 @@ import { isBackground, isRestoring, LOST_KIND } from '../../engine/frame';
 import type { Question, Snapshot } from '../../engine/protocol';
 import type { Belief } from '../../engine/types';
 import type { App } from '../../state/app';
-import { hasControls, isLearn } from '../../state/layout';
+import { hasControls, isFirstMinute, isLearn } from '../../state/layout';
 import { isFirst, toTry } from '../../state/prompt';
 import { figure } from '../../state/text';
 import { GLYPHS } from '../../ui/glyphs';
@@ -37,6 +37,9 @@ const flowsNoteSize = (pageWidth: number) =>
 
 /** Learn hides these while it follows a key, or shows news in a large ring. */
 const BACKGROUND = [...GLYPHS.keys()].filter(isBackground);
+
+/** A what-if waits for anti-entropy, so it shows the records that this sends. */
+const CHATTER = BACKGROUND.filter((kind) => !GLYPHS[kind]?.name.endsWith('records'));
 
 const ALL_KINDS = [LOST_KIND, ...GLYPHS.keys()];
 /** At real time the overview draws only the messages that restore a replica. */
@@ -125,7 +128,8 @@ export class Stage extends RingFigure implements View {
       geometry.plain &&
       guide.isLesson &&
       (guide.detour ? !guide.detour.isRunning : guide.phase === 'over');
-    const plainlyHidden = snap.key || showsSpread ? BACKGROUND : [];
+    const quiet = guide.detour || isFirstMinute(this.#app) ? CHATTER : BACKGROUND;
+    const plainlyHidden = snap.key || showsSpread ? quiet : [];
     if (this.isOverview) {
       const { spotlight } = ui;
       const usual = this.shop?.showsRecovery || geometry.split ? ALL_KINDS : ROUTINE;

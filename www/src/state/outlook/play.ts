@@ -36,8 +36,11 @@ export async function nextBeat(
 ): Promise<BeatView> {
   const beat = ring ? null : await session.ask('beat', {});
   const to_ms = rest_ms + ROUNDING_MS;
-  if (beat && beat.from_ms < rest_ms)
-    return { ...beat, about: {}, to_ms: Math.min(beat.to_ms, to_ms) };
+  if (beat && beat.from_ms < rest_ms) {
+    // The picture of a key hides the gossip behind a change of belief, so that is idle time.
+    const messages = beat.about.key === undefined ? [] : beat.messages;
+    return { ...beat, about: {}, messages, to_ms: Math.min(beat.to_ms, to_ms) };
+  }
   const from_ms = run.frame.now;
   const messages = slicesOf(from_ms, ring?.moments ?? [rest_ms]);
   return { from_ms, to_ms, about: {}, text: '', events: [], messages };
