@@ -69,6 +69,7 @@ const SLIDE = fields({
   unshared: STRING.optional(),
   isWhatIf: FLAG.optional(),
   playback: STRING.optional(),
+  framing: STRING.optional(),
   step: STEP.optional(),
   story: fields({ text: STRING, spotlight: SPOTLIGHT }).optional(),
 }).refine(

@@ -37,6 +37,8 @@ export interface Slide {
   isWhatIf?: boolean;
   /** Says that a recovery is slowed or replayed. */
   playback?: string;
+  /** How the demonstration's question frames the ring. A device ignores a value that it does not know. */
+  framing?: string;
   step?: {
     heading: string;
     paragraphs: string[];

@@ -34,7 +34,7 @@ test('Page Down alone runs it twice, and the screen gives the answers of the not
       await expectReadable();
       await teacher.press();
     }
-    await expect(page.locator('.compared-versions li')).toHaveCount(3, SLOW);
+    await expect(page.locator('.compared-versions li')).toHaveCount(4, SLOW);
     await expectReadable();
     await teacher.press();
     await expect(page.locator('.stage')).toContainText('120 of 120');
@@ -46,6 +46,26 @@ test('Page Down alone runs it twice, and the screen gives the answers of the not
   await teacher.panel.getByRole('button', { name: 'Serve a holiday rush' }).click();
   await teacher.expectAsked(NOTES[8]?.question);
   await teacher.findOut(NOTES[8]?.answer ?? '', true);
+});
+
+test('each picture fits its question', async ({ page }) => {
+  const teacher = new Teacher(page);
+  const stage = page.locator('.stage');
+  const envelopes = stage.locator('[data-mark=hint], [data-mark=hinted]');
+  for (const step of [3, 5]) {
+    await page.goto(`/?demonstration&step=${step}`);
+    await teacher.expectAsked(NOTES[step - 1]?.question);
+    await expect(stage).toContainText('nodes down');
+    await expect(envelopes).toHaveCount(0);
+  }
+  await teacher.findOut(NOTES[4]?.answer ?? '', true);
+  await expect(envelopes.first()).toBeVisible();
+  const figuresIn = (texts: string[]) => new Set(texts.join(' ').match(/\d+(?!\d| replicas)/g));
+  const drawn = await stage.locator('svg text, .mark-key li').allTextContents();
+  expect(figuresIn(drawn)).toEqual(figuresIn(await page.getByTestId('sentence').allTextContents()));
+  await teacher.press();
+  await teacher.expectAsked(NOTES[5]?.question);
+  await expect(stage.locator('.mark-key')).toContainText(/West.*Central.*East.*data centres/s);
 });
 
 test('a clicker’s arrows and blank key work, and the columns are one click away', async ({

@@ -2,6 +2,7 @@
 
 import { beforeEach, expect, test, vi } from 'vitest';
 import { slideOf } from '../features/classroom/slide';
+import { compareWith, isAnswerTable } from '../features/compare/against';
 import { teachingOf } from '../features/course/teaching';
 import { timedOut, toldOf } from '../features/gossip/drawing';
 import { QUESTIONS } from '../features/shop/questions';
@@ -104,7 +105,7 @@ test('going forward and then back passes the same screens, at the same times', a
     screens.push(await (isMerge ? settled(1) : screen()));
   }
   expect(screens).toHaveLength(18);
-  expect(screens.at(-1).slice(0, 3)).toEqual(['conflict', 'ended', 83_000]);
+  expect(screens.at(-1).slice(0, 3)).toEqual(['conflict', 'ended', 134_000]);
   expect(run.snap.health.health.status).toBe('healthy');
   for (const expected of screens.reverse().slice(1)) {
     await back();
@@ -129,7 +130,7 @@ test('the picture of detection shows what its sentence counts, and a timeout', a
   expect(state()).toBe('recovery asked 38 EF');
 });
 
-test('the last answer has a version from each side, and a merge that supersedes both', async () => {
+test('the last answer has an ancestor, a version from a replica on each side, and their merge', async () => {
   const { app, press, run, ui, playback, session, state, demonstration } = await opened('conflict');
   await press('Heal the partition');
   // The picture opens by itself once the run has ended.
@@ -137,7 +138,7 @@ test('the last answer has a version from each side, and a merge that supersedes 
   while (run.frame.now < end_ms) await playback.advance(end_ms);
   await session.pull();
   await vi.waitUntil(() => state().startsWith('conflict answered'), 60_000);
-  const [siblings, merge] = ui.stories.story.steps.map(({ comparison }) => comparison.rows);
+  const [[, ...siblings], merge] = ui.stories.story.steps.map(({ comparison }) => comparison.rows);
   // During the partition, only a coordinator on a write's own side could advance its clock.
   const east = simulatedRing(app)
     .situation()
@@ -150,19 +151,23 @@ test('the last answer has a version from each side, and a merge that supersedes 
     [false, false],
     [true, true],
   ]);
-  const [one, other, merged] = merge.map(({ value, entries }) => ({
-    items: /“(.*)”/.exec(value)[1].split(', '),
+  const [ancestor, one, other, merged] = merge.map(({ value, entries }) => ({
+    items: /“(.*)”/.exec(value)?.[1].split(', '),
     clock: Object.fromEntries(entries.map(({ text }) => text.split(':'))),
   }));
   const descends = (a: typeof one, b: typeof one) =>
     Object.keys(b.clock).every((node) => Number(a.clock[node] ?? 0) >= Number(b.clock[node]));
   expect([descends(one, other), descends(other, one)]).toEqual([false, false]);
+  expect([descends(one, ancestor), descends(other, ancestor)]).toEqual([true, true]);
+  const replicas = ui.spotlight.cast.map((node) => run.nodeName(node));
+  expect(replicas).toHaveLength(3);
+  expect(replicas).toEqual(expect.arrayContaining(Object.keys(merged.clock)));
   expect([descends(merged, one), descends(merged, other)]).toEqual([true, true]);
   expect(merged.items).toEqual(expect.arrayContaining([...one.items, ...other.items]));
   expect(demonstration.asked.ballot.step).toBe(9);
   await ui.stories.leave();
   // This is the sample of the stored format.
-  await ui.stories.reopen({ query: { is: 'merge' }, at_ms: 83_000, step: 1 });
+  await ui.stories.reopen({ query: { is: 'merge' }, at_ms: 134_000, step: 1 });
   expect(ui.stories.player.step.comparison.rows).toEqual(merge);
 });
 
@@ -171,11 +176,19 @@ test('the table is offered until it has loaded, and a stored ending after it lea
   await press('Compare with Majority');
   expect(label()).toBe('Compare with Majority');
   ui.outcomesOfDesign = () => undefined;
-  expect([state(), label()]).toEqual(['majority running 73', undefined]);
+  expect([state(), label()]).toEqual(['majority running 124', undefined]);
   ui.showView('');
   ui.teaching = { question: { id: 'majority', phase: 'ended' } };
   ui.changed();
-  expect([state(), label()]).toEqual(['conflict asked 73', 'Heal the partition']);
+  expect([state(), label()]).toEqual(['conflict asked 124', 'Heal the partition']);
+});
+
+test('a design of the teacher’s brings the whole table, also one that has a row there', async () => {
+  const { app, press, run, ui } = await opened('majority');
+  await press('Compare with Majority');
+  expect(isAnswerTable(app)).toBe(true);
+  compareWith(app, run.source.config, { ...run.source.config, r: 1, w: 1 });
+  expect([ui.view, isAnswerTable(app)]).toEqual(['compare', false]);
 });
 
 test('the rush is step 8, with the shop’s own joins and a conclusion of its own', async () => {
@@ -190,9 +203,9 @@ test('the rush is step 8, with the shop’s own joins and a conclusion of its ow
   await actions.act(kill('A'));
   await press('Back to the summary');
   for (const _ of '123') await back();
-  expect([state(), label()]).toEqual(['conflict ended 83', undefined]);
+  expect([state(), label()]).toEqual(['conflict ended 134', undefined]);
   await demonstration.rush.act();
-  expect(state()).toBe('join asked 93');
+  expect(state()).toBe('join asked 144');
 });
 
 test('a class that resumes at the summary sees the healed ring, and the rush returns there', async () => {

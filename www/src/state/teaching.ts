@@ -62,11 +62,18 @@ export interface Teaching {
   question?: AskedQuestion;
 }
 
+/**
+ * How a question changes the shop's ring. `no-hints` hides what would give a later answer away,
+ * `handoff` counts nothing but hints, and `zones` names the data centres.
+ */
+export type Framing = 'no-hints' | 'handoff' | 'zones';
+
 export interface OpenDemonstration {
   /** Absent while no question is on the screen. */
   readonly asked: (AskedQuestion & { ballot: Ballot }) | undefined;
   /** Whether it shows only the picture and the question, without the shop's columns. */
   readonly isFolded: boolean;
+  readonly framing: Framing | undefined;
   /** Whether the open story is the picture of an answer, which leaves the keys to the question. */
   readonly hasPicture: boolean;
   /** Whether the run is no longer the one that the question is about. */

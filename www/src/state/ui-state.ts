@@ -9,7 +9,7 @@ import type { Destination, LayoutName, Place } from './place';
 import type { RecoveryPlayer } from './recovery';
 import { NOTHING, type Selection } from './selection';
 import type { Explanation, Stories } from './stories';
-import type { OpenDemonstration, Teaching } from './teaching';
+import type { Framing, OpenDemonstration, Teaching } from './teaching';
 import { notLoaded } from './text';
 import { NeedsUpdate } from './update';
 
@@ -130,6 +130,7 @@ export class UiState extends Emitter<UiEvent> {
   recovery: RecoveryPlayer | null = null;
   /** In a class: says that the presenter's recovery is slowed or replayed. */
   presentersPlayback: string | undefined;
+  presentersFraming: Framing | undefined;
   demonstration: OpenDemonstration | null = null;
   /** Set while the table of designs is open. Returns a replay's outcomes, or why it has none. */
   outcomesOfDesign: ((id: string) => Outcomes | string | undefined) | null = null;

@@ -3,6 +3,7 @@
 import type { Slide } from '../../../shared/room-texts';
 import type { App } from '../../state/app';
 import { isSame } from '../../state/same';
+import type { Framing } from '../../state/teaching';
 
 export class SlideDisplay {
   slide: Slide | null = null;
@@ -29,6 +30,7 @@ export class SlideDisplay {
     if (figure) ui.asked = { ...ui.asked, [view]: this.#figure };
     ui.spotlight = story?.spotlight ?? null;
     ui.presentersPlayback = slide.playback;
+    ui.presentersFraming = slide.framing as Framing | undefined;
     ui.showView(view);
     ui.select({ ...selection, node: run.snap?.ring.nodes[selection.node] ? selection.node : -1 });
     if (isNewStep || (figure && !step)) ui.emit('step');
@@ -40,6 +42,7 @@ export class SlideDisplay {
     const { slide } = this;
     this.slide = null;
     ui.presentersPlayback = undefined;
+    ui.presentersFraming = undefined;
     if (ui.spotlight === slide?.story?.spotlight) ui.spotlight = null;
     if (slide?.step?.table) ui.showView('');
   }

@@ -42,6 +42,7 @@ export function slideOf(app: Deps): Slide {
     step: stepOf(app) ?? app.ui.room?.ownStep,
     story: unshared ? undefined : storyOf(app),
     playback: app.ui.recovery?.showing?.note,
+    framing: app.ui.demonstration?.framing,
     isWhatIf: showsWhatIf(app) || undefined,
   };
   return JSON.stringify(slide).length > SLIDE_CHARS_MAX ? TOO_LARGE : slide;

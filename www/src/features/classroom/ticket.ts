@@ -16,8 +16,8 @@ export interface Ticket {
 /** In PowerShell, plain `npm` loses the flag. */
 const NPM = /Windows/.test(globalThis.navigator?.userAgent) ? 'npm.cmd' : 'npm';
 const NO_ROOMS =
-  `This site does not host classes. To hold one, run “${NPM} start -- --lan” in a clone of the ` +
-  'project, or see “Holding a class” in the manual.';
+  'This site does not host classes. To hold one, run “npx dynamo-playground serve --lan” where ' +
+  `the package is installed, or “${NPM} start -- --lan” in a clone. See “Holding a class” in the manual.`;
 const ASK = 'Enter the server’s secret (32 hex digits) to open a class.';
 
 export class NeedsSecret extends Error {}

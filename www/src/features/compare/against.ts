@@ -74,6 +74,13 @@ export function ask(
   app.ui.showView('compare');
 }
 
+/** Whether the table has only the rows of the demonstration's answer. Any choice of the teacher's ends that. */
+export function isAnswerTable(app: Pick<Deps, 'ui'>): boolean {
+  const { demonstration, asked } = app.ui;
+  const hasChosen = (asked.compare as Partial<Words> | undefined)?.id !== undefined;
+  return Boolean(demonstration?.isFolded) && !hasChosen && wordsOf(app).added.length === 0;
+}
+
 export const tableOf = (app: Deps): Design[] =>
   designsOf(app.run.source.config ?? {}, wordsOf(app).added);
 
@@ -165,7 +172,7 @@ export function compareWith(app: Deps, now: Config, other: Config): void {
   }
   const [{ added }, { config = {} }] = [wordsOf(app), words];
   const same = tableOf(app).find((one) => isSameDesign({ ...now, ...one.config }, other));
-  if (same && app.ui.view === 'compare') {
+  if (same && app.ui.view === 'compare' && !isAnswerTable(app)) {
     throw new Error(`The row “${same.name}” has these settings already. Change one of them.`);
   }
   if (!same && added.length >= ADDED_MAX) {

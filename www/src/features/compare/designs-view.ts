@@ -10,7 +10,7 @@ import { compareUnderPartition } from '../../state/shop-runs';
 import { count } from '../../state/text';
 import { type Zone, zonesOf } from '../../state/zones';
 import { elapsed } from '../../ui/health-words';
-import { alone, ask, otherOf, tableOf, wordsOf } from './against';
+import { alone, ask, isAnswerTable, otherOf, tableOf, wordsOf } from './against';
 import { assumptions } from './assumptions';
 import { type Design, featuredOf } from './designs';
 import { BRIEF, columnsOf, type Metric, SERVED } from './metrics';
@@ -126,9 +126,8 @@ export class DesignsView {
     return Boolean(this.app.ui.excerpt) || this.#isAnswer;
   }
 
-  /** A design of the teacher's own brings the whole table back. */
   get #isAnswer(): boolean {
-    return Boolean(this.app.ui.demonstration?.isFolded) && wordsOf(this.app).added.length === 0;
+    return isAnswerTable(this.app);
   }
 
   get #zones(): Zone[] {

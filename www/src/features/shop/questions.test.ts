@@ -78,8 +78,14 @@ test.each([
   'a recovery of %i, %i, %i and %i carts: %s',
   (handoff, read_repair, anti_entropy, write, choice) => {
     const restored = { handoff, read_repair, anti_entropy, write };
-    expect(answer('recovery', { report: { recovery: { restored } } })).toBe(
-      `${choice}: So far, hinted handoff has restored ${handoff} carts, read repair ${read_repair}, and Merkle trees ${anti_entropy}.`,
+    const hints = [3, 0, 2].map((waiting, target) => ({
+      target,
+      waiting,
+      delivered: 4,
+      dropped: 0,
+    }));
+    expect(answer('recovery', { report: { recovery: { restored, hints } } })).toBe(
+      `${choice}: Fallback nodes have delivered 12 of 17 hints. That leaves 5, with 3 for A and 2 for C. Read repair has restored ${read_repair} carts, and Merkle trees ${anti_entropy}.`,
     );
   },
 );

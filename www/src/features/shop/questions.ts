@@ -3,13 +3,14 @@
 import shop from '../../../content/shop.json' with { type: 'json' };
 import { listed } from '../../../shared/prose.ts';
 import type { Command } from '../../engine/actions';
-import type { Outcomes } from '../../engine/types';
+import type { HealthReport, Outcomes } from '../../engine/types';
 import type { App } from '../../state/app';
 import { FAULTS } from '../../state/faults';
 import { failedChanges, type Share, staleReads } from '../../state/outcomes';
+import { hintsFor } from '../../state/shop/progress';
 import { RUSH } from '../../state/shop/scenario';
 import { gossipBookmark } from '../../state/stories';
-import { PATH, type QuestionId, type RunAnswer } from '../../state/teaching';
+import { type Framing, PATH, type QuestionId, type RunAnswer } from '../../state/teaching';
 import { count, figure } from '../../state/text';
 import { cutOff } from '../../state/zones';
 import { elapsed } from '../../ui/health-words';
@@ -46,6 +47,8 @@ export interface Question extends Move {
   /** Without a picture or a table, the ring shows the answer after `duration_ms`. */
   picture?: Picture;
   hasTable?: boolean;
+  /** Of the ring while the question is asked, and once its action has begun. */
+  framing?: { before?: Framing; after?: Framing };
   /** Returns undefined until the run or the picture shows the answer. */
   answer(situation: ShopSituation, app: Deps): RunAnswer | undefined;
 }
@@ -85,6 +88,9 @@ const newsPicture = (about: string, kind: 'fault' | 'join', after_ms: number): P
     ),
 });
 
+/** Hints answer the questions about a sloppy write and a recovery. */
+const WITHOUT_HINTS = { before: 'no-hints', after: 'no-hints' } as const;
+
 const COSTS = ['Nothing', 'Failed cart changes', 'Stale reads', 'Both'];
 
 /** Under any design, a fault fails the few requests that are in flight. */
@@ -96,11 +102,23 @@ function costOf(outcomes: Outcomes, opening = ''): RunAnswer {
   };
 }
 
+/** Explains each figure in the picture of a handoff. */
+function handoffText(report: HealthReport, run: App['run']): string {
+  const { done, total } = hintsFor(report);
+  const delivered = `Fallback nodes have delivered ${done} of ${count(total, 'hint')}.`;
+  const due = report.recovery?.hints.filter(({ waiting }) => waiting > 0) ?? [];
+  if (due.length === 0) return delivered;
+  const waiting = due.reduce((sum, hints) => sum + hints.waiting, 0);
+  const shares = due.map(({ target, waiting }) => `${waiting} for ${run.nodeName(target)}`);
+  return `${delivered} That leaves ${waiting}, with ${listed(shares)}.`;
+}
+
 const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
   kill: {
     text: 'Each dot is a cart, stored on 3 nodes. If one node dies, how many cart changes fail?',
     choices: ['Fewer than 1 in 20', 'In between', 'More than 1 in 5'],
     label: 'Kill E',
+    framing: WITHOUT_HINTS,
     commands: kill.commands(['E']),
     duration_ms: 10_000,
     answer({ report }) {
@@ -116,6 +134,7 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
     text: 'If F dies too, some carts have 1 replica left, but W = 2. Do their changes fail?',
     choices: ['Most fail', 'Most succeed'],
     label: 'Kill F too',
+    framing: WITHOUT_HINTS,
     commands: kill.commands(['F']),
     duration_ms: 15_000,
     answer(situation) {
@@ -128,6 +147,7 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
     text: 'Who stores the copies of a write that are meant for E and F?',
     choices: ['Nobody', 'The shopper’s browser', 'Other nodes'],
     label: 'Watch a sloppy write',
+    framing: WITHOUT_HINTS,
     duration_ms: 10_000,
     picture: {
       kind: 'write',
@@ -151,6 +171,7 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
     text: 'How did the others find out that F is down?',
     choices: ['Each noticed by itself', 'A central monitor told them', 'They voted'],
     label: 'Who noticed?',
+    framing: WITHOUT_HINTS,
     duration_ms: 0,
     picture: newsPicture('F', 'fault', NOTICED_MS),
     answer(_, app) {
@@ -170,24 +191,31 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
     text: 'When E and F restart, how do they get most of the writes that they missed?',
     choices: ['By read repair', 'From fallback nodes', 'By comparing Merkle trees'],
     label: 'Restart E and F',
+    framing: { before: 'no-hints', after: 'handoff' },
     commands: restart.commands(['E', 'F']),
     duration_ms: HANDOFF_MS,
-    answer({ report: { recovery } }) {
+    answer({ report }, { run }) {
+      const { recovery } = report;
       if (!recovery) return undefined;
       const { read_repair, handoff, anti_entropy, write } = recovery.restored;
       const repairs = [read_repair, handoff, anti_entropy];
+      const others =
+        read_repair + anti_entropy > 0
+          ? ` Read repair has restored ${count(read_repair, 'cart')}, and Merkle trees ${anti_entropy}.`
+          : '';
       return {
         choice: write > Math.max(...repairs) ? -1 : greatest(repairs),
-        reason: `So far, hinted handoff has restored ${count(handoff, 'cart')}, read repair ${read_repair}, and Merkle trees ${anti_entropy}.`,
+        reason: handoffText(report, run) + others,
       };
     },
   },
   partition: {
-    text: 'We cut East off, with its shoppers. What does that cost?',
+    text: 'We cut the East data centre off, with its shoppers. What does that cost?',
     choices: COSTS,
     label: 'Cut East off',
-    // The partition is to be an incident of its own.
-    setup: [{ duration_ms: 15_000 - HANDOFF_MS }],
+    framing: { before: 'zones' },
+    // The partition is to be an incident of its own. At this time, it also leaves a typical pair of siblings.
+    setup: [{ duration_ms: 66_000 - HANDOFF_MS }],
     commands: [cutOff(shop.config.nodes, 'East')],
     duration_ms: 20_000,
     answer: ({ report }) => costOf(report.outcomes),

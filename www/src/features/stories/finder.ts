@@ -200,10 +200,11 @@ export class Finder {
     return { ...story, hint, complications: complications + (isMisled ? AFTER_STALE_READ : 0) };
   }
 
-  /** Returns the latest plain merge of a cart that was changed on both sides of a partition. */
+  /** Returns a plain merge of a cart that was changed on both sides of a partition, if possible a typical one. */
   async merge(): Promise<Story | null> {
     const { now, timeout_ms } = this.moment;
     let ordinal: number | undefined;
+    let latest: Story | null = null;
     for (let tried = 0; tried < MERGES_TRIED && ordinal !== 0; tried++) {
       const read: Example | null = await this.replayer.run(
         ['findExample', 'siblings', ordinal, false],
@@ -213,10 +214,11 @@ export class Finder {
       const { key, op, started_ms } = read;
       const facts = await this.#trace(key, started_ms, Math.min(now, started_ms + 2 * timeout_ms));
       const story = await this.#extending(facts, (it) => mergeStory(it, op));
-      if (story) return story;
+      if (story?.isTypical) return story;
+      latest ??= story;
       ordinal = read.earlier;
     }
-    return null;
+    return latest;
   }
 
   async nextHandoff(hint: Hint): Promise<Story | null> {

@@ -6,6 +6,8 @@ import { endOf, type Facts } from './facts';
 import { type Comparison, type Story, step } from './story';
 import { list, wordsOf } from './words';
 
+type Row = Comparison['rows'][number];
+
 /** Returns whether two writes arrived on different sides of one partition while it lasted. */
 function wereApart({ moment }: Facts, writes: readonly TracedRequest[]): boolean {
   return moment.actions.some(({ kind, nodes, from_ms, to_ms }) => {
@@ -15,7 +17,7 @@ function wereApart({ moment }: Facts, writes: readonly TracedRequest[]): boolean
   });
 }
 
-function mergedRow(facts: Facts, version: number): Comparison['rows'][number] {
+function mergedRow(facts: Facts, version: number): Row {
   const clock = Object.entries(facts.trace.versions[version]?.clock ?? {}).sort();
   return {
     value: `Merged: ${wordsOf(facts).contents([version])}`,
@@ -23,8 +25,33 @@ function mergedRow(facts: Facts, version: number): Comparison['rows'][number] {
   };
 }
 
+/** Returns the cart to which both siblings have only added items, if there is one. */
+function ancestorOf(facts: Facts, siblings: readonly number[]): number | undefined {
+  const ancestor = facts.trace.versions.findLastIndex((_, version) =>
+    siblings.every((one) => facts.has([one], version)),
+  );
+  const items = facts.itemsOf([ancestor]);
+  const isKept = siblings.every((one) => items.every((it) => facts.itemsOf([one]).includes(it)));
+  return ancestor >= 0 && isKept ? ancestor : undefined;
+}
+
+/** Lists the ancestor's counters under the actors of the siblings' rows. */
+function ancestorRow(facts: Facts, version: number, { rows }: Comparison): Row {
+  const clock = facts.trace.versions[version]?.clock ?? {};
+  const actors = rows[0]?.entries.map(({ text }) => text.slice(0, text.lastIndexOf(':'))) ?? [];
+  return {
+    value: `Ancestor: ${wordsOf(facts).contents([version])}`,
+    entries: actors.map((actor) => ({ text: `${actor}:${clock[actor] ?? 0}`, isAhead: false })),
+  };
+}
+
+export interface MergeStory extends Story {
+  /** Whether the siblings have a visible ancestor, and their clocks name only replicas. */
+  isTypical: boolean;
+}
+
 /** Returns null unless each side has added an item of its own, and the reader has kept them all. */
-export function mergeStory(facts: Facts, op: number): Story | null {
+export function mergeStory(facts: Facts, op: number): MergeStory | null {
   const read = facts.request(op);
   const write = facts.trace.requests.find((it) => it.context_of === op && it.outcome !== 'failed');
   const [merged] = write?.versions ?? [];
@@ -42,7 +69,11 @@ export function mergeStory(facts: Facts, op: number): Story | null {
   if (!clocks || !wereApart(facts, writes)) return null;
 
   const zoneOf = (i: number) => facts.moment.entryZones[writes[i]?.via ?? -1] ?? 'one side';
-  const rows = clocks.rows.map((row, i) => ({ ...row, value: `From ${zoneOf(i)}: ${row.value}` }));
+  const ancestor = ancestorOf(facts, read.versions);
+  const rows = [
+    ...(ancestor === undefined ? [] : [ancestorRow(facts, ancestor, clocks)]),
+    ...clocks.rows.map((row, i) => ({ ...row, value: `From ${zoneOf(i)}: ${row.value}` })),
+  ];
   const stored_ms = Math.max(endOf(write), ...write.calls.map((it) => it.answered_ms ?? 0));
   const cast = facts.replicasAt(stored_ms);
   const steps = [
@@ -61,5 +92,8 @@ export function mergeStory(facts: Facts, op: number): Story | null {
       comparison: { ...clocks, rows: [...rows, mergedRow(facts, merged)] },
     },
   ];
-  return { title: 'Siblings and their merge', key: facts.trace.key, steps };
+  const replicas = cast.map((node) => facts.moment.names[node]);
+  const actors = Object.keys(facts.trace.versions[merged]?.clock ?? {});
+  const isTypical = ancestor !== undefined && actors.every((actor) => replicas.includes(actor));
+  return { title: 'Siblings and their merge', key: facts.trace.key, steps, isTypical };
 }

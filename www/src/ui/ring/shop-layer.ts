@@ -102,6 +102,7 @@ export class ShopLayer {
         sides: this.#sides,
         recovery: ui.recovery?.scene(),
         isWatched: Boolean(ui.recovery?.showing ?? ui.presentersPlayback),
+        framing: ui.presentersFraming ?? ui.demonstration?.framing,
         hasMotion: isMotionWanted(),
         messages: this.#messages.entry(),
       });

@@ -5,6 +5,7 @@ import type { Flight, RecoveryScene } from '../../state/recovery';
 import type { RunView } from '../../state/run-store';
 import { nounOf } from '../../state/shop/scenario';
 import { isUnderLoad, shoppersOf } from '../../state/shop/traffic';
+import type { Framing } from '../../state/teaching';
 import type { Spotlight } from '../../state/ui-state';
 import { type KeyChoice, stateEntries } from '../key-states';
 import { ENTRIES_MAX, type KeyEntry } from '../mark-key';
@@ -27,6 +28,7 @@ import {
   runningEntry,
   splitEntries,
   storyEntries,
+  zonesEntry,
 } from './shop-key';
 import { type SideFigures, sideFigures } from './side-figures';
 
@@ -48,6 +50,7 @@ export interface Viewing {
   /** Whether a recovery is slowed or replayed. */
   isWatched?: boolean;
   hasMotion?: boolean;
+  framing?: Framing;
   /** Names the single messages that are drawn. */
   messages?: KeyEntry;
 }
@@ -77,7 +80,7 @@ export interface ShopPicture extends Omit<Activity, 'entries'> {
 function activityOf(
   run: RunView,
   report: HealthReport,
-  { follower, speed, isBrief }: Viewing,
+  { follower, speed, isBrief, framing }: Viewing,
 ): Activity {
   const isTroubled = hasFault(run, report) || isUnderLoad(report, run.incident);
   const sampled = run.snap?.answers?.requestSample;
@@ -85,11 +88,13 @@ function activityOf(
   const sample = drawable(run, sampled);
   // A rush alone is about the requests that are not served.
   const candidates = sample.filter(({ outcome }) => hasFault(run, report) || outcome === 'failed');
-  const followed = isTroubled && follower.current(run, candidates, speed);
+  // An affected request has arrows to its fallback nodes.
+  const followed = isTroubled && framing !== 'no-hints' && follower.current(run, candidates, speed);
   if (followed) return { followed, entries: [requestEntry(followed, isBrief)] };
   const ticks = sample.filter((request) => !isAffected(request));
   // The entry stays between two ticks, so that the key does not flicker.
-  const isServing = !isTroubled && shoppersOf(run.actions)?.requests_per_second;
+  const isQuiet = !isTroubled || framing === 'no-hints';
+  const isServing = isQuiet && shoppersOf(run.actions)?.requests_per_second;
   const entry: KeyEntry = { marks: ['succeeded'], text: 'a request succeeded' };
   return { ticks, entries: ticks.length > 0 || isServing ? [entry] : [] };
 }
@@ -156,14 +161,16 @@ function linesOf(entries: readonly KeyEntry[]): number {
 }
 
 export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing): ShopPicture {
-  const { spotlight, hasCards, hasDots, isCompared, hasMotion, messages } = viewing;
+  const { spotlight, hasCards, hasDots, isCompared, hasMotion, messages, framing } = viewing;
   const figures = viewing.sides && sideFigures(run, report, viewing.sides);
   const sides = isCompared ? undefined : figures;
   const recovery = spotlight || hasCards ? undefined : viewing.recovery;
   const flights = recovery?.flights ?? [];
   const subject = { report, n: run.snap?.ring.n ?? 0, noun: nounOf(run) };
-  const carts = sides || (spotlight && hasCards) ? [] : stateEntries(subject, viewing.choice);
-  const hints = hasCards || (hasDots && !sides && !recovery) ? [] : report.hints;
+  const counted = sides || (spotlight && hasCards) ? [] : stateEntries(subject, viewing.choice);
+  const carts = framing === 'handoff' ? counted.map(({ count, ...entry }) => entry) : counted;
+  const hasNoHints = hasCards || framing === 'no-hints' || (hasDots && !sides && !recovery);
+  const hints = hasNoHints ? [] : report.hints;
   const sideOf = (node: number) => sides?.findIndex(({ nodes }) => nodes.includes(node));
   const areCrossing = hints.every(({ holder, target }) => sideOf(holder) !== sideOf(target));
   const isRecovering =
@@ -171,7 +178,8 @@ export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing
   const isHandoff = isRecovering && !hasDots && !sides;
   const others = areCrossing ? 'the other side' : undefined;
   const statesOf = (isBrief: boolean) => [
-    ...(isRecovering && !sides ? [runningEntry(run)] : []),
+    ...(isRecovering && !sides && !framing ? [runningEntry(run)] : []),
+    ...(framing === 'zones' ? [zonesEntry(run)] : []),
     ...faultEntries(run, isBrief, sides && splitEntries(run, report, isBrief)),
     ...carts,
     ...(hasDots ? [] : loadEntries(run)),
