@@ -98,6 +98,33 @@ test('a fault in a story is a what-if, which leaves the shop untouched', async (
   ]);
 });
 
+test('a restart in the story of a hint shows the handoff, and its account names it', async ({
+  page,
+}) => {
+  const ring = await pausedShop(page);
+  await ring.act('E', 'Kill E');
+  await ring.advance(15_000);
+  await watch(page, 'Follow one write', 'One write');
+  await page.emulateMedia({ reducedMotion: 'no-preference' });
+  const hint = page.locator('.label.is-hint');
+  await expect(hint).toContainText('hint for E');
+  await ring.act('E', 'Restart E');
+  await expect(page.locator('.story-side h2')).toHaveText('What if E returns?');
+  const next = page.locator('.story-next');
+  await next.click();
+  await expect(ring.sentence).toContainText(/has sent E the hinted replica/);
+  await expect(hint).toContainText('hint for E');
+  await next.click();
+  await expect(ring.sentence).toContainText(/E stores .*handoff from/);
+  await next.click();
+  await expect(ring.sentence).toContainText('deletes its hint');
+  await expect(hint).toHaveCount(0);
+  await next.click();
+  await expect(ring.sentence).toContainText(/Hinted handoff updated E from \w after/);
+  await expect(page.locator('.story-reality')).toContainText('keeps a hint until E returns');
+  await expect(next).toHaveText('Done');
+});
+
 test('a stale read ends on both quorums, and survives Back, a reload and a link', async ({
   page,
 }) => {

@@ -46,7 +46,8 @@ function lossOf(facts: Facts): LostWrite | undefined {
   const write = facts.requests.find(
     ({ key, kind, outcome }) => key === facts.view?.key && kind !== 'get' && outcome === 'ok',
   );
-  return write && lossSince(facts, write.started_ms);
+  if (write) return lossSince(facts, write.started_ms);
+  return facts.view?.alive.length === 0 ? lossSince(facts, 0) : undefined;
 }
 
 /** Says that the key's last acknowledged write is lost, or that a deleted value is back. */

@@ -30,10 +30,11 @@ export function recoveryTexts(facts: Facts, { recoveries, from_ms }: Outlook): s
     const senders = unique(own.flatMap(({ from }) => from ?? [])).sort();
     const isRefill = receivers.every((name) => isEmptied(facts, name));
     const source = senders.length > 0 ? ` from ${listOf(senders)}` : '';
-    const after = duration(Math.max(...own.map(({ at_ms }) => at_ms)) - from_ms);
+    const took_ms = Math.max(...own.map(({ at_ms }) => at_ms)) - from_ms;
+    const after = took_ms < 1 ? '' : ` after ${duration(took_ms)}`;
     const verb = mechanism === 'transfer' ? 'reached' : isRefill ? 'refilled' : 'updated';
     const what = `${NAMES[mechanism]} ${verb} ${listOf(receivers)}`;
-    return [`${what}${source} after ${after}.`, `${what}${source}.`, `${what}.`];
+    return [`${what}${source}${after}.`, `${what}${source}.`, `${what}.`];
   });
 }
 

@@ -73,19 +73,29 @@ function holding(changes: readonly Change[], now: number, nodeOf: (it: RunAction
   });
 }
 
+/** Describes changes in clauses such as "A and B are down". `isPartitioned` holds after them. */
+export function clausesOf(
+  changes: readonly Change[],
+  ringSize: number,
+  isPartitioned: boolean,
+): string[] {
+  const nodeOf = (action: RunAction): string => nodeHitBy(action, ringSize);
+  const clauses = changes.map((change) => {
+    if (!nodeOf(change.action)) return networkClause(change, isPartitioned);
+    const [one, many = one] = verbOf(change);
+    const alike = changes.filter((other) => verbOf(other)[0] === one);
+    return withVerb([...new Set(alike.flatMap(({ action }) => nodeOf(action) || []))], one, many);
+  });
+  return [...new Set(clauses)];
+}
+
 /** Names the changes that the visitor's `moves` have made to the run, or else the latest request. */
 export function whatIfTitle({ snap }: Run, moves: readonly ScriptEntry[]): string {
   if (!snap) return 'What if…';
   const { actions, now, ring } = snap;
   const nodeOf = (action: RunAction): string => nodeHitBy(action, ring.nodes.length);
   const named = holding(changesOf(actions, moves), now, nodeOf);
-  const clauses = named.map((change) => {
-    if (!nodeOf(change.action)) return networkClause(change, ring.cuts.length > 0);
-    const [one, many = one] = verbOf(change);
-    const alike = named.filter((other) => verbOf(other)[0] === one);
-    return withVerb([...new Set(alike.flatMap(({ action }) => nodeOf(action) || []))], one, many);
-  });
-  const distinct = [...new Set(clauses)];
+  const distinct = clausesOf(named, ring.nodes.length, ring.cuts.length > 0);
   if (distinct.length > CLAUSES_MAX) return `What if you make these ${named.length} changes?`;
   if (distinct.length > 0) return `What if ${listOf(distinct)}?`;
   const request = moves.findLast(isRequest);

@@ -6,10 +6,11 @@
 import { expect } from 'vitest';
 import { Sim } from '../../../pkg/dynamo_playground.js';
 import { FrameHead } from '../../../pkg/frame.js';
-import { keyFlaws, requestFlaws, truthOf } from '../../account/oracle.test-support';
-import type { Holder, LogEvent, OpView } from '../../engine/types';
+import { keyFlaws, named, requestFlaws, truthOf } from '../../account/oracle.test-support';
+import type { Holder, LogEvent, OpView, Version } from '../../engine/types';
 import type { Entry } from '../../state/shop/scenario';
 import { Claims, nameOf, nodesIn, valuesIn, valuesOf } from './claims.test-support';
+import { ARRIVALS } from './rest.test-support';
 import type { Step, Story } from './story';
 import { textOf } from './test-support';
 
@@ -27,6 +28,8 @@ export class Oracle {
   #script: (Entry & Record<string, unknown>)[];
   #key = '';
   #at = 0;
+  /** The time of the latest step before the one at `#at`. */
+  #previous_ms = 0;
   #events: LogEvent[] | undefined;
   /** The node that the step's previous sentence was about. */
   #subject = '';
@@ -49,12 +52,17 @@ export class Oracle {
   }
 
   /** Checks the account with which a what-if ends, against every node's store. */
-  async checkAccount({ key, branch }: Story, { at_ms, text, request }: Step): Promise<void> {
+  async checkAccount({ key }: Story, { at_ms, text, request }: Step): Promise<void> {
     const truthAt = (ms: number) => {
       this.sim.seek(ms);
       return truthOf((reader, ...args) => Reflect.get(this.sim, reader).apply(this.sim, args));
     };
-    if (!request || !branch?.real.isInFlight) {
+    const [, overtaken] = /(?:has superseded it|write has followed)\. (.+)/.exec(text) ?? [];
+    if (overtaken) {
+      const flaws = keyFlaws(overtaken, key, this.#aliveAt(key, at_ms), await truthAt(at_ms));
+      return expect(flaws, text).toEqual([]);
+    }
+    if (!request) {
       const now = await truthAt(at_ms);
       return expect(keyFlaws(text, key, this.sim.key(key).alive, now), text).toEqual([]);
     }
@@ -77,6 +85,11 @@ export class Oracle {
     if (result && !answer.text.includes('is stale')) expect(answer.text).toContain(result);
   }
 
+  #aliveAt(key: string, at_ms: number): Version[] {
+    this.sim.seek(at_ms);
+    return this.sim.key(key).alive;
+  }
+
   /** Checks the steps from `first` on. */
   check(story: Story, first = 0): void {
     [this.#key, this.#involved] = [story.key, []];
@@ -87,6 +100,7 @@ export class Oracle {
     expect(times).toEqual([...times].sort((a, b) => a - b));
     for (const step of story.steps.slice(first)) {
       const { at_ms, text } = step;
+      this.#previous_ms = times.findLast((ms) => ms < at_ms) ?? at_ms;
       if (at_ms !== this.#at) [this.#at, this.#events] = [at_ms, undefined];
       this.sim.seek(at_ms);
       claims.checkPicture(step);
@@ -247,6 +261,66 @@ export class Oracle {
 
   /** `@` stands for a list of nodes. */
   readonly #checks: [string, (...parts: string[]) => boolean][] = [
+    ['^What if (.) returns', (node = '') => !this.#isDown(node)],
+    [
+      '^The story skips (\\S+) s',
+      (seconds) => Math.abs(this.#at - this.#previous_ms - 1000 * Number(seconds)) <= 50,
+    ],
+    ['^Back to the (read|write) through (.)', (kind, via) => this.#has(`${kind}s .* via ${via}`)],
+    [
+      '^The real run’s next action applies here too: (.*)',
+      (clauses = '') =>
+        this.#script.some(({ at_ms }) => Math.abs(at_ms - this.#at) < 1e-4) &&
+        named(clauses, '$ returns?').every((node) => !this.#isDown(node)) &&
+        named(clauses, '$ (?:loses? \\w+ disk|is down|are down)').every(this.#isDown) &&
+        (!clauses.includes('network heals') || this.sim.ring().cuts.length === 0),
+    ],
+    [
+      '^(.) (?:has|had already) sent (.) the hinted',
+      (from, to) => this.#has(`^${from} sends ${to} a hinted replica`),
+    ],
+    [
+      '^A read has found (.) out of date, so (.) has sent',
+      (to, from) => this.#has(`^Read repair: ${from} sends the latest \\S+ to ${to}`),
+    ],
+    [
+      '^Anti-entropy has found that (.) and (.) differ',
+      (from, to) => this.#has(`^${from} sends \\S+ to ${to}, whose replica differs`),
+    ],
+    [
+      '^(.) stores (.*) \\((handoff|read repair|anti-entropy)(?: from (.))?\\)',
+      (node = '', values, mechanism = '', from = '.') =>
+        this.#has(ARRIVALS[mechanism]?.(node, from) ?? '$^') &&
+        valuesIn(values).every((it) => valuesOf(this.#holders(node)).includes(it)),
+    ],
+    [
+      '^(.) has acknowledged the handoff, so (.) deletes',
+      (to, from) => this.#has(`^${from} handed \\S+ off to ${to}`, true),
+    ],
+    [
+      '^(.) has sent its hint to (.), which had',
+      (from, to) => this.#has(`^${from} handed \\S+ off to ${to}`, true),
+    ],
+    ['^So (.) deletes its hint', (from) => this.#has(`^${from} handed .* deleted its hint`, true)],
+    [
+      '^@ no longer ha\\w+ the (cart|hint)',
+      (nodes, what) =>
+        nodesIn(nodes).every((node) =>
+          this.#holders(node).every(({ kind }) => (kind === 'hint') !== (what === 'hint')),
+        ),
+    ],
+    [
+      '^This read misses (.*), which was acknowledged',
+      (version) => {
+        const [value] = valuesIn(version);
+        const { lost, discarded } = this.sim.healthReport();
+        const known = [
+          ...valuesOf(this.#holders()),
+          ...[...lost, ...discarded].map((it) => it.value),
+        ];
+        return this.#has('^The read of', true) && known.some((it) => `${it}`.includes(`${value}`));
+      },
+    ],
     ['^What if (.) (?:is down|loses its disk)', (node = '') => this.#isDown(node)],
     [
       '^What if (.) is cut off',

@@ -34,6 +34,14 @@ export interface Step {
   reality?: string;
 }
 
+/** Identifies a request in any fork of its run. */
+export interface Followed {
+  is_read: boolean;
+  started_ms: number;
+  /** When the read began whose context a write passes. A fault that delays it delays the write too. */
+  source_ms?: number;
+}
+
 /** Where a what-if has left another story. */
 export interface Branch {
   origin: Story;
@@ -43,7 +51,10 @@ export interface Branch {
   depth: number;
   /** The visitor's commands, with their times. The scenario's script never has them. */
   moves: readonly ScriptEntry[];
-  real: { isInFlight: boolean; text: string };
+  /** The real story's requests that the what-if goes on with. */
+  followed: readonly Followed[];
+  /** What really became of the last of them, or else of the key. */
+  reality: string;
 }
 
 export interface Story {

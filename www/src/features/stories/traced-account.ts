@@ -2,6 +2,7 @@
 
 import { sentencesOf } from '../../account/account';
 import type { Sentences } from '../../account/sentences';
+import { ROUNDING_MS } from '../../engine/actions';
 import type { TrialQuestion } from '../../engine/protocol';
 import type {
   HealthReport,
@@ -13,18 +14,22 @@ import type {
   Version,
   WorldState,
 } from '../../engine/types';
+import { isInFlight } from '../../state/in-flight';
+import type { Outlook } from '../../state/outlook/outlook';
 import type { Session } from '../../state/session';
 import { endOf, type Facts } from './facts';
 import { wordsOf } from './words';
 
 export interface AccountQuery {
   at_ms: number;
+  /** Without one, the account is about the key. */
   request?: TracedRequest;
-  /** If false, the account is about the key, and the request only tells which write made a version. */
-  isInFlight: boolean;
+  outlook?: Outlook;
   /** The node that the visitor has broken. */
   node?: string;
 }
+
+type Stored = Pick<KeyView, 'key' | 'holders'>;
 
 type Answers = [
   unknown,
@@ -39,7 +44,7 @@ type Answers = [
 ];
 
 /** A trace has only the beginning of a long value, so a stored version stands in for its own. */
-function versionOf({ trace }: Facts, view: KeyView, number: number): Version[] {
+function versionOf({ trace }: Facts, view: Stored, number: number): Version[] {
   const traced = trace.versions[number];
   if (!traced) return [];
   const { value, clock } = traced;
@@ -53,7 +58,7 @@ function versionOf({ trace }: Facts, view: KeyView, number: number): Version[] {
 }
 
 /** `failed` has the engine's own views of the latest failures, which tell a refusal from a timeout. */
-function viewOf(facts: Facts, view: KeyView, request: TracedRequest, failed: OpView[]): OpView {
+function viewOf(facts: Facts, view: Stored, request: TracedRequest, failed: OpView[]): OpView {
   const { names, timeout_ms } = facts.moment;
   const { op, name, is_read, value, via, coordinator, started_ms, finished_ms, need } = request;
   const kind = is_read ? 'get' : value === null ? 'delete' : 'put';
@@ -83,18 +88,35 @@ function viewOf(facts: Facts, view: KeyView, request: TracedRequest, failed: OpV
     got: answers.length,
     answers,
     versions: hasFailed ? [] : request.versions.flatMap((one) => versionOf(facts, view, one)),
+    stale: request.lacks.length > 0,
     ...failed.find(isIt),
     client: request.client ?? `The ${wordsOf(facts).person}`,
   };
 }
 
+/** Whether a request is in flight at the facts' moment, or begins after it. */
+export function isOpen(facts: Facts, request: TracedRequest): boolean {
+  const { now, n, timeout_ms } = facts.moment;
+  const view = viewOf(facts, { key: facts.trace.key, holders: [] }, request, []);
+  return isInFlight(view, now - ROUNDING_MS, { n, request_timeout_ms: timeout_ms });
+}
+
+/** Whether a later write has replaced a write's version, or changed what a read was about. */
+function isOvertaken(facts: Facts, request: TracedRequest, at_ms: number): boolean {
+  const storedAt = (ms: number) => facts.copiesAt(ms).flatMap(({ versions }) => versions);
+  const own = request.is_read ? storedAt(request.started_ms) : request.versions;
+  const later = storedAt(at_ms).filter((one) => !own.includes(one));
+  if (!request.is_read) return own.length > 0 && own.every((one) => facts.has(later, one));
+  return request.outcome !== 'failed' && later.some((one) => !request.versions.includes(one));
+}
+
 export async function tracedAccount(
   session: Pick<Session, 'ask'>,
   facts: Facts,
-  { at_ms, request, isInFlight, node }: AccountQuery,
+  { at_ms, request, node, outlook }: AccountQuery,
 ): Promise<Sentences> {
   const { trace, moment } = facts;
-  const ended_ms = request?.outcome === 'failed' && isInFlight ? endOf(request) : at_ms;
+  const ended_ms = request?.outcome === 'failed' ? endOf(request) : at_ms;
   const questions: TrialQuestion[] = [
     ['seek', ended_ms],
     ['failedLoadOps'],
@@ -110,15 +132,28 @@ export async function tracedAccount(
   const [, failed, , ops, view, ring, state, actions, health] = answers as Answers;
   const own = request && viewOf(facts, view, request, [...ops, ...failed]);
   const others = [...trace.versions.keys()].filter((one) => !request?.versions.includes(one));
-  return sentencesOf({
+  // The writes, newest first, tell who has made a version, and who has acknowledged it.
+  const writes = trace.requests.filter(
+    (one) => !one.is_read && one !== request && one.outcome !== 'failed' && endOf(one) <= at_ms,
+  );
+  const known = {
     snap: { ring, state, actions },
     versioning: moment.config.versioning,
     keyName: moment.keyName(trace.key),
     view,
     lost: health.lost,
-    node,
-    request: isInFlight ? own : undefined,
-    requests: own ? [own] : [],
-    earlier: others.flatMap((one) => versionOf(facts, view, one)),
-  });
+    outlook,
+  };
+  const ofKey = {
+    ...known,
+    requests: writes.map((one) => viewOf(facts, view, one, ops)).reverse(),
+  };
+  if (!request || !own) return sentencesOf({ ...ofKey, node });
+  const earlier = others.flatMap((one) => versionOf(facts, view, one));
+  const account = sentencesOf({ ...known, node, request: own, requests: [own], earlier });
+  if (!isOvertaken(facts, request, at_ms)) return account;
+  const { required, optional } = sentencesOf(ofKey);
+  const sequel = own.stale ? 'That was stale, and a write has followed.' : 'A write has followed.';
+  const change = request.is_read ? sequel : 'Another write has superseded it.';
+  return { required: [...account.required.slice(0, 1), change, ...required], optional };
 }

@@ -5,6 +5,7 @@ import { Rng } from '../../../shared/rng.ts';
 import { runOf } from '../../state/share';
 import { HALVES, kill, restart } from '../../state/shop.test-support';
 import { Oracle } from './oracle.test-support';
+import { checkRest } from './rest.test-support';
 import { shopAfter, textOf } from './test-support';
 
 vi.setConfig({ testTimeout: 1_800_000 });
@@ -88,14 +89,17 @@ test.each(VARIANTS.flatMap((variant, i) => KINDS.map((kind) => [kind[0], i, kind
       await stories.undoOffer()?.act();
       await player.approach(at);
       last = at;
-      if (app.run.frame.nodeState(node) !== 0) continue;
-      const command = fault(app.run.nodeName(node));
+      const command = (app.run.frame.nodeState(node) === 0 ? fault : restart)(
+        app.run.nodeName(node),
+      );
       await app.actions.act(command);
       const whatIf = stories.story;
       expect([whatIf.branch?.origin, player.at, app.ui.notice]).toEqual([story, at + 1, '']);
-      oracle.branch(app.run.kept, { at_ms: app.run.frame.now, ...command });
+      const fault_ms = app.run.frame.now;
+      oracle.branch(app.run.kept, { at_ms: fault_ms, ...command });
       oracle.check(whatIf, at + 1);
       await oracle.checkAccount(whatIf, whatIf.steps.at(-1));
+      checkRest(oracle.sim, whatIf, fault_ms);
       await player.approach(whatIf.steps.length - 1);
       oracle.sim.seek(app.run.frame.now);
       expect(app.run.frame.digest).toBe(oracle.sim.digest());
@@ -114,6 +118,97 @@ test.each(VARIANTS.flatMap((variant, i) => KINDS.map((kind) => [kind[0], i, kind
       expect(app.run.scheduled).toContainEqual(expect.objectContaining({ kind, from_ms }));
   },
 );
+
+const keyOf = (app, key) => app.session.ask('read', { question: ['key', key] });
+
+test.each(KINDS)(
+  'in the story of %s, a what-if ends as the same fault does in the shop’s own run',
+  async (_, settings, script, open) => {
+    const shop = await shopAfter(settings, ...script);
+    await open(shop);
+    const { app, stories } = shop;
+    const [{ key, steps }, fault_ms] = [stories.story, app.run.frame.now];
+    const { holders } = await keyOf(app, key);
+    const { node } = holders.findLast(({ state }) => state === 'up') ?? {
+      node: steps[0].spotlight.cast[0],
+    };
+    const command = kill(app.run.nodeName(node));
+    await app.actions.act(command);
+    await stories.player.approach(stories.story.steps.length - 1);
+    const { now } = app.run.frame;
+    const seen = async () => [await keyOf(app, key), app.run.snap.state];
+    const ending = await seen();
+    await stories.leave();
+
+    // A command in the past drops the visitor's later ones, so they are given again.
+    const later = JSON.parse(app.run.kept).script.filter(
+      ({ at_ms }) => at_ms > fault_ms && at_ms <= now,
+    );
+    await app.playback.seek(fault_ms);
+    await app.actions.command(command);
+    for (const { at_ms, ...entry } of later) {
+      // A command takes effect a nanosecond after the present.
+      await app.playback.seek(at_ms - 1e-6);
+      await app.actions.command(entry);
+    }
+    await app.playback.seek(now);
+    expect([app.run.isFork, await seen()]).toEqual([false, ending]);
+  },
+);
+
+/** Opens a story at the first step that matches, and returns the steps that some faults lead to. */
+async function sequelOf(name: string, step: RegExp, ...commands: object[]) {
+  const [, settings, script, open] = KINDS.find(([it]) => it === name);
+  const shop = await shopAfter(settings, ...script);
+  await open(shop);
+  const { app, stories } = shop;
+  const oracle = new Oracle(app.run.kept);
+  await stories.player.approach(stories.story.steps.findIndex(({ text }) => step.test(text)));
+  const { now } = app.run.frame;
+  const form = JSON.parse(app.run.kept);
+  for (const command of commands) {
+    await app.actions.act(command);
+    oracle.branch(JSON.stringify(form), { at_ms: now, ...command });
+    form.script.push({ at_ms: now, ...command });
+  }
+  const { story, player } = stories;
+  oracle.check(story, player.at);
+  await oracle.checkAccount(story, story.steps.at(-1));
+  checkRest(oracle.sim, story, now);
+  oracle.sim.free();
+  return textOf({ steps: story.steps.slice(player.at) });
+}
+
+test('a hint that was sent before its holder died still arrives', async () => {
+  const sequel = await sequelOf('a handoff', /sends it/, kill('H'));
+  expect(sequel).toMatch(/H had already sent E the hinted replica.*\nE stores .*\nE and G store/);
+  expect(sequel).toMatch(/Hinted handoff updated E from H\. H is down\. It will send its hint/);
+  expect(sequel).not.toContain('cannot reach E');
+});
+
+test('a restart in the story of a hint shows the handoff, and names it', async () => {
+  expect(await sequelOf('a hint', /keeps the hint/, restart('E'))).toMatch(
+    /\n[^\n]*G has sent E the hinted.*\nE stores .*\n.*G deletes its hint\.\nC, D and E store .* Hinted handoff updated E from G after/,
+  );
+});
+
+test('an erased replica that returns is refilled, and the account says by what', async () => {
+  expect(await sequelOf('a cart', /The cause/, kill('C', 'lose'), restart('C'))).toMatch(
+    /\nC stores .*(Anti-entropy|Read repair) refilled C from/s,
+  );
+});
+
+test('a fault during the write of a stale read goes on to the read, and skips the time between', async () => {
+  expect(await sequelOf('a stale read', /adds/, kill('A'))).toMatch(
+    /\nThe story skips 4.84 s\. A shopper reads cart-38.*read returned nothing .* That is stale: K and L store/s,
+  );
+});
+
+test('a what-if follows a write that its fault has delayed, and tells the real run’s later actions', async () => {
+  expect(await sequelOf('a returned item', /adds/, kill('B'))).toMatch(
+    /checks out.*applies here too: the network heals and B returns.*has apples again.*Hinted handoff updated/s,
+  );
+});
 
 /** The write goes from D to its coordinator G, which sends it to the fallback nodes H and I. */
 async function sloppyWrite(step: RegExp) {
@@ -146,7 +241,11 @@ test.each([
     kill('D'),
     /^[^\n]*\n(An earlier.*\n)?The write fails[^\n]*\nD went down.*The write is gone/,
   ],
-  [/strict quorum/, kill('H', 'lose'), /^G stores the newest version.*H lost the hint for E/],
+  [
+    /strict quorum/,
+    kill('H', 'lose'),
+    /^The shopper’s write succeeded.*G stores it.*H lost the hint for E/,
+  ],
 ])('after the step %s, %j has its consequence', async (step, command, expected) => {
   const { app, stories, sequel } = await sloppyWrite(step);
   await app.actions.act(command);

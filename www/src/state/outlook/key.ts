@@ -15,6 +15,14 @@ export interface FollowedKey {
   key: string;
   /** When the picture's requests begin, in the past or in the future. Later ones are not followed. */
   started_ms?: readonly number[];
+  /** Picks the picture's requests, if it shows only some, or the move may have changed their times. */
+  find?(trace: KeyTrace): readonly TracedRequest[];
+}
+
+export interface KeyOutlook extends Outlook {
+  trace: KeyTrace;
+  /** The changes in who stores the followed versions, up to the rest. */
+  moves: TracedChange[];
 }
 
 export const tracerOf =
@@ -30,15 +38,17 @@ export const tracerOf =
 export async function keyOutlook(
   run: Run,
   tracer: Tracer,
-  { key, started_ms = [] }: FollowedKey,
-): Promise<Outlook & { trace: KeyTrace }> {
+  { key, started_ms = [], find }: FollowedKey,
+): Promise<KeyOutlook> {
   const { now, until } = run.frame;
   const first_ms = Math.min(now, ...started_ms) - ROUNDING_MS;
-  const last_ms = Math.max(now, ...started_ms) + ROUNDING_MS;
   const to_ms = Math.min(until, now + AHEAD_MS);
   const trace = await tracer(['traceKey', key, Math.max(0, first_ms)], to_ms);
+  const found = find?.(trace);
+  const found_ms = found?.map((request) => request.started_ms) ?? [];
+  const last_ms = Math.max(now, ...started_ms, ...found_ms) + ROUNDING_MS;
   const history = new KeyHistory(trace);
-  const requests = trace.requests.filter((request) => request.started_ms <= last_ms);
+  const requests = found ?? trace.requests.filter((request) => request.started_ms <= last_ms);
   const versions = new Set(
     [
       ...trace.changes.filter(({ at_ms }) => at_ms <= last_ms),
@@ -46,8 +56,8 @@ export async function keyOutlook(
     ].flatMap((one) => one.versions),
   );
   const moves = movesOf(history, [...versions]).filter(({ at_ms }) => at_ms >= now - ROUNDING_MS);
-  const ends = requests.map((request) => lastEventOf(request) ?? trace.to_ms);
-  const rest_ms = Math.max(now, ...ends, ...moves.map(({ at_ms }) => at_ms));
+  const ends = requests.map((request) => endOf(trace, request, requests));
+  const rest_ms = pastWrites(trace, Math.max(now, ...ends, ...moves.map(({ at_ms }) => at_ms)));
   const name = (node: number): string => run.nodeName(node);
   const recoveries = moves
     .filter(
@@ -64,8 +74,43 @@ export async function keyOutlook(
       ? { holder: name(node), owner: name(hint_for) }
       : [],
   );
-  const gaps = gapsOf(history, [...versions], name);
-  return { from_ms: now, rest_ms, recoveries, spentHints, gaps, settings: run.settings, trace };
+  const gaps = gapsOf(history, [...versions], rest_ms, name);
+  const { settings } = run;
+  return { from_ms: now, rest_ms, recoveries, spentHints, gaps, settings, trace, moves };
+}
+
+/** A read's late responses change nothing, so it does not wait for them once another write has begun. */
+function endOf(
+  trace: KeyTrace,
+  request: TracedRequest,
+  followed: readonly TracedRequest[],
+): number {
+  const { is_read, started_ms, finished_ms } = request;
+  const end_ms = lastEventOf(request) ?? trace.to_ms;
+  if (!is_read || finished_ms === null) return end_ms;
+  const later = trace.requests.filter(
+    (one) => !one.is_read && one.started_ms > started_ms && !followed.includes(one),
+  );
+  return Math.max(finished_ms, Math.min(end_ms, ...later.map((one) => one.started_ms)));
+}
+
+/** Returns the first time from `from_ms` on at which no write has reached only some of its nodes. */
+function pastWrites({ requests, changes }: KeyTrace, from_ms: number): number {
+  const spans = requests
+    .filter(({ is_read }) => !is_read)
+    .map(({ calls, versions }) => {
+      const stores = changes.filter(
+        (one) => one.reason === 'write' && one.versions.some((it) => versions.includes(it)),
+      );
+      return calls.flatMap(({ node }) => stores.find((one) => one.node === node)?.at_ms ?? []);
+    })
+    .filter((times) => times.length > 0)
+    .map((times) => ({ first_ms: Math.min(...times), last_ms: Math.max(...times) }))
+    .sort((one, other) => one.first_ms - other.first_ms);
+  let rest_ms = from_ms;
+  for (const { first_ms, last_ms } of spans)
+    if (first_ms <= rest_ms) rest_ms = Math.max(rest_ms, last_ms);
+  return rest_ms;
 }
 
 /** Returns the time of a request's last message, or nothing if its client still waits. */
@@ -101,11 +146,12 @@ function movesOf(
 function gapsOf(
   history: KeyHistory,
   followed: readonly number[],
+  at_ms: number,
   name: (node: number) => string,
 ): Gap[] {
-  const { to_ms, versions } = history.trace;
-  const own = history.copiesAt(to_ms).filter(({ hint_for }) => hint_for === null);
-  return history.replicasAt(to_ms).flatMap((replica) => {
+  const { versions } = history.trace;
+  const own = history.copiesAt(at_ms).filter(({ hint_for }) => hint_for === null);
+  return history.replicasAt(at_ms).flatMap((replica) => {
     const stored = own.find(({ node }) => node === replica)?.versions ?? [];
     // A replica without any copy may have collected the tombstone.
     const isCollected =
@@ -113,7 +159,7 @@ function gapsOf(
       own.every((copy) => copy.versions.every((one) => versions[one]?.value === null));
     const copies = followed
       .filter((version) => !history.has(stored, version))
-      .flatMap((version) => history.copiesOf(version, to_ms));
+      .flatMap((version) => history.copiesOf(version, at_ms));
     if (copies.length === 0 || (isCollected && own.length > 0)) return [];
     const holders = (owner: number | null): string[] => [
       ...new Set(copies.flatMap(({ node, hint_for }) => (hint_for === owner ? name(node) : []))),

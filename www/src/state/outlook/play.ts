@@ -5,7 +5,7 @@ import type { BeatView } from '../../engine/types';
 import type { Engine, Outlook, Run } from './outlook';
 
 /** Changes that are further apart have idle time between them. */
-const IDLE_MS = 1500;
+export const IDLE_MS = 1500;
 /** A picture without a key plays in about this many slices, of a second on the screen each. */
 const SLICES = 6;
 const SLICE_MIN_MS = 250;
