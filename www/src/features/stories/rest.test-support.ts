@@ -9,6 +9,7 @@ import type { Step, Story } from './story';
 import { textOf } from './test-support';
 
 const STRIDE_MS = 200;
+const QUEUED_MS = 500;
 const AHEAD_MS = 60_000;
 
 /** What a node logs when each mechanism reaches it. */
@@ -52,7 +53,7 @@ function checkMechanisms(sim: Sim, key: string, fault_ms: number, account: Step)
   ];
   if (claims.length === 0) return;
   // A message may have waited in its receiver's queue since before the fault.
-  const events = [...strides(sim, key, Math.max(0, fault_ms - 100), account.at_ms)].flat();
+  const events = [...strides(sim, key, Math.max(0, fault_ms - QUEUED_MS), account.at_ms)].flat();
   for (const [claim, mechanism = '', receivers, senders] of claims) {
     const from = senders ? `[${nodesIn(senders).join('')}]` : '.';
     for (const to of nodesIn(receivers)) {

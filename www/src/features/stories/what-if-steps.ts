@@ -47,7 +47,7 @@ function verdictSteps(facts: Facts, read: TracedRequest): Step[] {
 }
 
 /**
- * Tells the last request in full, and any that has begun or fails. One step sums up each other.
+ * Tells the last request in full, and any that is in flight or fails. One step sums up each other.
  * `from` is the step at which the fault came.
  */
 export function followedSteps(
@@ -64,7 +64,8 @@ export function followedSteps(
   const steps = requests.flatMap((request) => {
     const { op, is_read, outcome, started_ms } = request;
     const hasBegun = begun.includes(op);
-    if (hasBegun || request === requests.at(-1) || outcome === null || outcome === 'failed') {
+    const isCurrent = started_ms < now + ROUNDING_MS;
+    if (isCurrent || request === requests.at(-1) || outcome === null || outcome === 'failed') {
       const verdict = is_read ? verdictSteps(facts, request) : [];
       const all = [...requestSteps(facts, request, rest_ms), ...verdict];
       if (hasBegun) return all.filter(({ at_ms }) => at_ms > now);

@@ -193,8 +193,14 @@ test('a restart in the story of a hint shows the handoff, and names it', async (
 });
 
 test('an erased replica that returns is refilled, and the account says by what', async () => {
-  expect(await sequelOf('a cart', /The cause/, kill('C', 'lose'), restart('C'))).toMatch(
-    /\nC stores .*(Anti-entropy|Read repair) refilled C from/s,
+  expect(await sequelOf('a stale read', /adds/, kill('K', 'lose'), restart('K'))).toMatch(
+    /\nK stores .*anti-entropy from L.*Anti-entropy refilled K from L/s,
+  );
+});
+
+test('an account waits for a later write that is half way, and tells it apart', async () => {
+  expect(await sequelOf('a current read', /reads/, kill('H', 'lose'), restart('H'))).toMatch(
+    /read returned “figs” .* A write has followed\. H, I and J store the newest .* Read repair refilled H/,
   );
 });
 

@@ -114,15 +114,17 @@ export async function whatIf(
     return step(ms, text, { ...(latest && pictureOf(facts, latest, ms)), cast });
   };
   const opening = `${title} ${invitationOf(facts, requests)}`;
+  const recoveries = recoverySteps(facts, outlook.moves);
   const steps = inOrder([
     ...(rest_ms > now ? [pictured(now, opening)] : []),
     ...actionSteps(facts, run.scheduled, rest_ms),
     ...followedSteps(facts, requests, from, rest_ms),
-    ...recoverySteps(facts, outlook.moves),
+    ...recoveries,
   ]);
   const text = joined(account);
+  const recovery = recoveries.find((one) => one === steps.at(-1));
   const ending = {
-    ...pictured(rest_ms, text),
+    ...(recovery ? step(rest_ms, text, recovery.spotlight) : pictured(rest_ms, text)),
     reality: text.includes(reality) ? 'The same, without the fault.' : reality,
   };
   const shown = facts.copiesAt(now).flatMap(({ versions }) => versions);
