@@ -163,7 +163,7 @@ test('a teacher jumps to a part of the lecture, looks up a lesson, and resumes',
   const fontSizeOf = (text: Locator) => text.evaluate((it) => getComputedStyle(it).fontSize);
   await page.goto('/?course');
   await button(page, /^Present a lecture/).click();
-  await button(page, /^What if a hint is lost/).click();
+  await button(page, /^Who notices an outdated copy/).click();
   await expect(told).toContainText('anti-entropy');
   await expect(button(page, /Not sure/)).toBeVisible();
   await expect(wall.getByRole('slider')).toHaveAttribute('aria-valuetext', '1 of 2');

@@ -26,7 +26,7 @@ test('a key is typed, a node is dragged onto the ring, and tokens even it out', 
 }) => {
   await page.goto('/?view=hashing');
   await page.getByRole('textbox', { name: 'Key' }).fill('<b>a</b>');
-  await expect(page.locator('.hash h2')).toHaveText('MD5 of “<b>a</b>”');
+  await expect(page.locator('.hash h2')).toHaveText('MD5 hash of “<b>a</b>”');
   await page.getByRole('textbox', { name: 'Key' }).fill('abc');
   await expect(page.locator('.hash code')).toHaveText('900150983cd24fb0d6963f7d28e17f72');
   await expect(finding(page)).toContainText('The first node clockwise, D, owns the key');

@@ -84,7 +84,7 @@ test.each([
 
 test('presenting one of its earlier lessons by itself does not move the lecture’s place', async () => {
   const { app, go } = await present('Present a lecture');
-  while (screenOf(app) !== '2.2 over') await clickOn(app);
+  for (let i = 0; i < 50 && screenOf(app) !== '2.2 over'; i++) await clickOn(app);
   bookmarkLecture(app);
   app.guide.present(false);
   await go(toLesson(1));

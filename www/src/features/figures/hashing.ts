@@ -40,7 +40,7 @@ const hasMoved = ([before, after]: Owners): boolean => before !== after;
 const KEY: Part = {
   panel: ({ typed, setup }) =>
     typed
-      ? html`<div class="hash"><h2>MD5 of “${setup.key}”</h2>
+      ? html`<div class="hash"><h2>MD5 hash of “${setup.key}”</h2>
         <code><b>${typed.hash.slice(0, 2)}</b>${typed.hash.slice(2)}</code></div>`
       : nothing,
   caption: ({ typed }) =>

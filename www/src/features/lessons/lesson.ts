@@ -77,7 +77,7 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
     ${isWall && app.ui.isWhole ? html`<h1 class="unseen">Lecture</h1>` : nothing}
     <div class="lesson-text">${progressBar(app)}
     ${guide.jumpTarget === null ? nothing : html`<p class="jump-note">Opening step ${guide.jumpTarget + 1}. Replaying step ${at + 1} first…</p>`}
-    ${head(app, `Step ${at + 1} of ${steps.length}${topic}`)}
+    ${head(app, slide ? 'Lecture' : `Step ${at + 1} of ${steps.length}${topic}`)}
     ${speaker.told ? html`<p class="aside" data-announce>${speaker.told}</p>` : nothing}
     ${detour ? detourQuestion(app, detour) : slide ? lectureSlide(app, slide) : text}</div>
     <div class="lesson-work">${detour ? detourAccount(app, detour) : slide ? nothing : work()}</div>

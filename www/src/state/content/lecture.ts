@@ -23,21 +23,21 @@ export const LECTURE_PARTS: readonly LecturePart[] = [
     lesson: 2,
     first: 1,
     last: 6,
-    question: 'What if a replica dies?',
+    question: 'What if a node dies?',
     answer: 'Each node detects failures by itself, and a sloppy quorum uses fallback nodes.',
   },
   {
     lesson: 3,
     first: 1,
     last: 1,
-    question: 'How does a replica catch up?',
+    question: 'How does a node catch up?',
     answer: 'Hinted handoff delivers the write when the replica recovers.',
   },
   {
     lesson: 4,
     first: 1,
     last: 3,
-    question: 'When do quorums overlap?',
+    question: 'How many nodes must answer?',
     answer: 'R + W > N makes quorums overlap, but only among the same N nodes.',
   },
   {
@@ -58,7 +58,7 @@ export const LECTURE_PARTS: readonly LecturePart[] = [
     lesson: 8,
     first: 5,
     last: 6,
-    question: 'What if a hint is lost?',
+    question: 'Who notices an outdated copy?',
     answer: 'Read repair, and anti-entropy with Merkle trees, update stale replicas.',
   },
 ];
