@@ -9,9 +9,10 @@ import type { Facts } from './facts';
 import { keyAccount } from './key';
 import { nodeAccount } from './node';
 import { readAccount } from './read';
-import { recoveryTexts, repairToCome, spentHintsText } from './recovery';
+import { recoveryTexts, spentHintsText } from './recovery';
+import { repairToCome, transferToCome } from './repair';
 import { ringAccount } from './ring';
-import { joined, type Sentences } from './sentences';
+import { essential, joined, type Sentences } from './sentences';
 import { writeAccount } from './write';
 
 /** Returns no sentence if the facts name neither a key nor a node. */
@@ -21,14 +22,15 @@ export function sentencesOf(facts: Facts): Sentences {
   if (!view) return node ? nodeAccount(facts, node) : { required: [] };
   const { required, optional = [] } = copiesAccount(facts, view);
   if (!outlook) return { required, optional };
-  const [gravest = '', ...others] = optional;
+  const [gravest = '', ...others] = optional.filter(Boolean);
   const recoveries = recoveryTexts(facts, outlook);
   return {
     required,
     optional: [
-      ...recoveries,
+      ...recoveries.map(essential),
       gravest,
-      repairToCome(facts, outlook),
+      essential(repairToCome(facts, outlook)),
+      essential(transferToCome(facts, view, outlook)),
       spentHintsText(outlook),
       ...others,
     ],

@@ -2,7 +2,8 @@
 
 import { counted, plural } from '../../shared/prose.ts';
 import type { Learning } from '../engine/types';
-import type { MembershipChange } from '../state/outlook/outlook';
+import { hasLeft } from '../state/members';
+import type { Belief, MembershipChange } from '../state/outlook/outlook';
 import { duration } from '../state/text';
 import type { Facts } from './facts';
 import { absenceText } from './placement';
@@ -71,7 +72,7 @@ const REASONS: Partial<Record<Learning['by'], string>> = {
 export function noticedText(
   facts: Facts,
   node: string,
-  noticed: readonly Learning[],
+  noticed: readonly Belief[],
   from_ms: number,
 ): string[] {
   const audience = audienceOf(facts, node);
@@ -80,7 +81,8 @@ export function noticedText(
     ({ fault, nodes, to_ms = Infinity }) =>
       fault && nodes.includes(node) && to_ms > Number(facts.snap.state.now_ms),
   );
-  if (own.length === 0) return hasFault ? [`No node suspects ${node} yet.`] : [];
+  if (own.length === 0)
+    return hasFault && !hasLeft(facts.snap.ring, node) ? [`No node suspects ${node} yet.`] : [];
   const last_ms = Math.max(...own.map(({ at_ms }) => at_ms));
   const after = last_ms > from_ms ? `After ${duration(last_ms - from_ms)}` : 'By now';
   if (own[0]?.kind === 'recovery')
@@ -92,7 +94,7 @@ export function noticedText(
       ? `all ${own.length}`
       : `${own.length} of ${audience.length}`;
   const suspect = `${who} ${plural(audience.length, 'node', 'nodes')} ${plural(own.length, 'suspects', 'suspect')} ${node}`;
-  const reasons = [...new Set(own.flatMap(({ by }) => REASONS[by] ?? []))].sort();
+  const reasons = [...new Set(own.flatMap(({ by }) => (by && REASONS[by]) || []))].sort();
   const why = reasons.length > 0 ? `, because ${reasons.join(', or ')}` : '';
   return [`${after}, ${suspect}${why}.`, `${after}, ${suspect}.`];
 }

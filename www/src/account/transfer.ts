@@ -5,6 +5,7 @@ import type { Outlook } from '../state/outlook/outlook';
 import type { Facts } from './facts';
 import { absenceText } from './placement';
 import { absenceOf, isReachable } from './reach';
+import { isEmptied } from './recovery';
 
 type Replicas = ReadonlyMap<string, readonly string[]>;
 
@@ -39,9 +40,17 @@ export function fillTexts(
   const mechanism = cause === 'join' ? 'The transfer' : 'The refill';
   if (cause === 'erase' && !outlook.settings.anti_entropy)
     return [count, 'Anti-entropy is off, so nothing refills the rest.'];
+  const emptied = Object.keys(facts.snap.state.nodes).filter(
+    (name) => isEmptied(facts, name) && !isReachable(facts, name),
+  );
   // A range is sent by the node that gives it up. Any other replica can refill a disk.
-  const sendersOf = (key: string): string[] =>
-    holdersOf(facts, key).filter((name) => cause === 'erase' || !replicas.get(key)?.includes(name));
+  const sendersOf = (key: string): string[] => {
+    const holders = holdersOf(facts, key);
+    if (cause === 'erase') return holders;
+    const givers = holders.filter((name) => !replicas.get(key)?.includes(name));
+    // A node that has lost the key with its disk must still give up the range.
+    return givers.length > 0 ? givers : emptied;
+  };
   const blockers = isReachable(facts, node)
     ? missing
         .map(sendersOf)

@@ -38,7 +38,10 @@ export function writeAccount(facts: Facts, view: KeyView, write: OpView): Senten
   const required = [heard, `${stored}.`];
   if (write.outcome === 'pending') return { required };
   const hasTwins = made.versions.length > 1 && !made.isAmbiguous;
-  const twins = hasTwins ? ['It had two coordinators, which made two concurrent versions.'] : [];
+  const count = made.versions.length === 2 ? 'two' : made.versions.length;
+  const twins = hasTwins
+    ? [`It had ${count} coordinators, which made ${count} concurrent versions.`]
+    : [];
   if (isSaved)
     return {
       required,

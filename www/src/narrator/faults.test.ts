@@ -3,6 +3,8 @@
 import { expect, test } from 'vitest';
 import { accountOf } from '../account/account';
 import { requestFlaws, truthOf } from '../account/oracle.test-support';
+import { accountFlaws, unannouncedChanges } from '../account/oracle-judge.test-support';
+import { Witness } from '../account/oracle-witness.test-support';
 import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import { FAULTS } from '../state/faults';
 import { openApp } from '../state/test-engine';
@@ -52,12 +54,19 @@ test.each([0, 2, 4])(
           if (!moment) await actions.actAtOnce(fault);
           await actions.command(write);
           if (moment) await playback.seek(start + moment).then(() => actions.actAtOnce(fault));
+          const moved_ms = run.frame.now;
           await settle();
           const { statement } = told();
           const text = sentenceOf(statement, accountOf);
           const where = `${kind} ${node} at ${moment}: ${text}`;
           const [request] = run.snap.ops;
           expect(request.outcome, where).not.toBe('pending');
+          const now_ms = run.frame.now;
+          const whatIf = { scenario: run.kept, moved_ms, now_ms, key: CART, request: request.id };
+          const witness = new Witness(whatIf);
+          const isAccount = statement.is === 'account';
+          const flaws = isAccount ? accountFlaws(witness, text) : unannouncedChanges(witness);
+          expect(flaws, where).toEqual([]);
           if (!moment && request.outcome === 'ok' && SCRIPTED.includes(statement.is)) continue;
           expect(requestFlaws(text, request, before, await truth()), where).toEqual([]);
         }
@@ -66,3 +75,22 @@ test.each([0, 2, 4])(
   },
   120_000,
 );
+
+test('after a kill of B while its copy travels, the first minute rests only once D has the hint', async () => {
+  const { run, ui, actions, session, playback } = await openApp();
+  const ahead = new CartOutlook({ run, session });
+  const told = () => narrate(run, run.snap, ahead.current);
+  await actions.load(FIRST_MINUTE);
+  ui.select({ tab: 'key', key: CART });
+  await session.pull();
+  await actions.actAtOnce(commandsOf(told().action));
+  await playback.seek(run.frame.now + 20);
+  await actions.actAtOnce(FAULTS.kill.begin.commands(['B']));
+  for (let beat = await ahead.nextBeat(); beat; beat = await ahead.nextBeat()) {
+    expect(told().action).toEqual({ do: 'continue' });
+    await playback.seek(beat.to_ms);
+  }
+  expect(sentenceOf(told().statement, accountOf)).toBe(
+    'Ann’s write succeeded without B. A and C store it, and D keeps a hint until B returns.',
+  );
+});

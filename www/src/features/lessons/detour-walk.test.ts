@@ -2,12 +2,12 @@
 
 import { expect, test, vi } from 'vitest';
 import { Rng } from '../../../shared/rng';
-import { flawsOf, keyFlaws, requestFlaws, truthOf } from '../../account/oracle.test-support';
+import { keyFlaws, requestFlaws, truthOf } from '../../account/oracle.test-support';
 import { whatIfTitle } from '../../account/title';
-import { detourText } from '../../account/what-if';
 import { LESSONS } from '../../state/content/lessons';
 import { FAULTS } from '../../state/faults';
 import { clickOn } from '../../state/ways';
+import { judgeDetour, showsRing } from './detour.test-support';
 import { openLesson } from './lesson.test-support';
 
 vi.stubGlobal('dynamoAnimations', 'hold');
@@ -30,8 +30,9 @@ async function walk(app, disturb = async () => {}) {
     if (guide.phase === 'playing') await guide.toEnd();
     await app.session.pull();
     const requests = run.snap.ops.filter((op) => op.started_ms > start).reverse();
+    const end_ms = run.frame.now;
     const { bet, truth } = guide.trace;
-    ends.push({ digest: run.frame.digest, bet, truth, stored: app.stored(), requests });
+    ends.push({ digest: run.frame.digest, bet, truth, stored: app.stored(), requests, end_ms });
     if (guide.isLast) return ends;
     await guide.next();
   }
@@ -44,13 +45,16 @@ async function detour(app, { kind, node }, request, before) {
   const step = () => [run.kept, run.frame.digest, guide.reading, ui.selection, app.stored()];
   const was = structuredClone(step());
   const isFutile = kind === 'kill' && run.snap.state.nodes[node].state === 'crashed';
+  const moved_ms = run.frame.now;
   await actions.actAtOnce(FAULTS[kind].begin.commands([node], { others }));
   expect(ui.notice).toBe('');
   if (guide.detour.isRunning) await clickOn(app);
   await app.session.pull();
-  const [text, now] = [detourText(run, guide.detour), await truthIn(app)];
+  const now = await truthIn(app);
+  const { text, flaws } = judgeDetour(app, moved_ms);
   const followed = run.snap.ops.find(({ id }) => id === guide.detour.request);
   const where = `step ${guide.at + 1} at ${was[2].phase}, ${kind} ${node}: ${text}`;
+  expect(flaws, where).toEqual([]);
   const title = isFutile ? 'What if…' : `What if ${node} ${TITLES[kind]}?`;
   // A node that joins after a cut is on neither side of it.
   const isBridged = kind === 'cut' && run.snap.ring.nodes.length > others.length + 1;
@@ -69,8 +73,13 @@ async function detour(app, { kind, node }, request, before) {
   if (followed) {
     const earlier = isEarlier ? { nodes: [] } : before;
     expect(requestFlaws(text, followed, earlier, now), where).toEqual([]);
-  } else
-    expect(key ? keyFlaws(text, key.key, key.alive, now) : flawsOf(text, now), where).toEqual([]);
+  } else if (key) expect(keyFlaws(text, key.key, key.alive, now), where).toEqual([]);
+  else if (!isFutile) {
+    const topic = run.snap.actions.some(
+      ({ kind, from_ms }) => kind === 'join' && from_ms >= moved_ms,
+    );
+    expect(text, where).toMatch(topic ? /has joined|of its \d+ keys|its one key|to store/ : node);
+  }
   await clickOn(app);
   expect(guide.detour).toBe(null);
   expect(step(), where).toEqual(was);
@@ -85,13 +94,18 @@ test.each(LESSONS.map(({ number }) => number))(
     const rng = new Rng(String(number));
     let before = null;
     const ends = await walk(app, async (moment) => {
-      const { look, quiz, recap, do: task } = guide.step;
-      if (task || (!look && (quiz || recap)) || !['', 'ring'].includes(ui.view)) return;
-      const [request] = undisturbed[guide.at].requests;
+      if (!showsRing(guide.step) || !['', 'ring'].includes(ui.view)) return;
+      const { requests, end_ms } = undisturbed[guide.at];
+      const [request] = requests;
       if (moment === 'before') before = await truthIn(app);
-      else if (!request) return;
+      else if (!request && ui.selection.key) return;
       else {
-        const middle = request.started_ms + (request.latency_ms ?? 1) * (0.1 + rng.below(8) / 10);
+        const { now } = run.frame;
+        const { started_ms, latency_ms = 1 } = request ?? {
+          started_ms: now,
+          latency_ms: end_ms - now,
+        };
+        const middle = started_ms + latency_ms * (0.1 + rng.below(8) / 10);
         while (run.frame.now < middle - 1e-5 && !(await playback.advance(middle)));
         await session.pull();
       }

@@ -1,9 +1,13 @@
 /** Takes detours in a lesson on the real engine. The test must hold the animations. */
 
 import { vi } from 'vitest';
+import { accountFlaws } from '../../account/oracle-judge.test-support';
+import { Witness } from '../../account/oracle-witness.test-support';
 import { whatIfTitle } from '../../account/title';
 import { detourText } from '../../account/what-if';
 import { type Command, ROUNDING_MS } from '../../engine/actions';
+import type { App } from '../../state/app';
+import type { Step } from '../../state/content/format';
 import type { OpenDetour } from '../../state/guide/state';
 import { detourOffers, takeOffer } from './detour';
 import { openLesson } from './lesson.test-support';
@@ -51,4 +55,25 @@ export async function playing(number: number, step: number, at_ms?: number) {
       return taken.then(settle);
     },
   };
+}
+
+/** Whether a fault in this step is a detour on the ring, unless the step shows another view. */
+export const showsRing = ({ look, quiz, recap, do: task }: Step): boolean =>
+  !task && Boolean(look || !(quiz || recap));
+
+/** Has the oracle judge the account of a detour that has come to rest. */
+export function judgeDetour(
+  { run, ui, guide }: Pick<App, 'run' | 'ui' | 'guide'>,
+  moved_ms: number,
+) {
+  const detour = guide.detour as OpenDetour;
+  const text = detourText(run, detour);
+  const witness = new Witness({
+    scenario: run.kept,
+    moved_ms,
+    now_ms: run.frame.now,
+    key: ui.selection.key,
+    request: detour.request,
+  });
+  return { text, witness, flaws: accountFlaws(witness, text) };
 }

@@ -59,11 +59,14 @@ export interface MembershipChange {
   informed: string[];
 }
 
+/** A node has begun to suspect another, or has stopped. */
+export type Belief = Pick<Learning, 'node' | 'kind' | 'at_ms'> & Partial<Pick<Learning, 'by'>>;
+
 export interface RingOutlook {
   change?: MembershipChange;
   /** How the others have noticed the fault of the visitor's node, or its end: one entry for each. */
-  noticed: Learning[];
-  /** The replicas of each key. Absent if the ring has too many keys. */
+  noticed: Belief[];
+  /** The replicas of each key, also of those that are yet to be written. Absent if the ring has too many keys. */
   replicas?: Map<string, string[]>;
   /** When something in the picture changes, in order. */
   moments: number[];
@@ -77,7 +80,7 @@ export interface Outlook {
   /** The hints that their holders have dropped, because the replica has the version. */
   spentHints: { holder: string; owner: string }[];
   gaps: Gap[];
-  settings: Pick<RunSettings, 'anti_entropy' | 'read_repair'>;
+  settings: Pick<RunSettings, 'anti_entropy' | 'read_repair' | 'write_buffer'>;
   /** Set if the picture follows no key. */
   ring?: RingOutlook;
 }

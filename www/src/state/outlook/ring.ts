@@ -13,6 +13,7 @@ import type {
 } from '../../engine/types';
 import {
   AHEAD_MS,
+  type Belief,
   type Engine,
   type Mechanism,
   type MembershipChange,
@@ -22,6 +23,7 @@ import {
 
 /** The log keeps only its latest events, so the look reads it in strides. */
 const STRIDE_MS = 5000;
+const BUSY_STRIDE_MS = 400;
 const MARKS_MAX = 2000;
 /** Each key's replicas take a query. */
 const KEYS_MAX = 1000;
@@ -42,23 +44,20 @@ export interface FollowedRing {
 /** Looks ahead from the run's present, on a fork. */
 export async function ringOutlook(
   { run, session }: { run: Run; session: Engine },
-  { node, since_ms }: FollowedRing,
+  { node = '', since_ms }: FollowedRing,
 ): Promise<Outlook> {
   const { now, until, nextEvent } = run.frame;
   const to_ms = Math.min(until, now + AHEAD_MS);
   const action = run.scheduled.findLast((one) => changesMembership(one) && one.from_ms <= to_ms);
-  const stores = Object.values(run.snap?.state.nodes ?? {});
-  const stored = [...new Set(stores.flatMap(({ keys }) => Object.keys(keys)))];
-  const keys = stored.length <= KEYS_MAX ? stored : [];
   // A node that is about to join will get the next index.
   const indexOf = (name = ''): number => {
     const index = run.nodeIndex(name);
     return index < 0 && name === action?.nodes[0] ? run.frame.nodes : index;
   };
-  const strides = Array.from({ length: Math.ceil((to_ms - now) / STRIDE_MS) }, (_, i) =>
-    Math.min(to_ms, now + (i + 1) * STRIDE_MS),
-  );
+  const strides = stridesOf(run, to_ms);
+  const ofNode: TrialQuestion = ['learnings', Math.max(0, indexOf(node))];
   const questions: TrialQuestion[] = [
+    ['state'],
     ...strides.flatMap((ms): TrialQuestion[] => [
       ['seek', ms],
       ['marks', nextEvent, MARKS_MAX],
@@ -67,21 +66,23 @@ export async function ringOutlook(
     ['state'],
     ['health'],
     ['learnings', Math.max(0, indexOf(action?.nodes[0]))],
-    ['learnings', Math.max(0, indexOf(node))],
-    ...keys.map((key): TrialQuestion => ['key', key]),
+    ofNode,
   ];
   const answers = await session.ask('peek', { from_ms: now, questions });
   const logs = answers
-    .splice(0, 2 * strides.length)
+    .splice(1, 2 * strides.length)
     .flatMap((marks) => (marks ?? []) as LogEvent[]);
-  const [ring, state, health, ofChange, ofNode, ...views] = answers as [
+  const [present, ring, state, health, ofChange, lastLearnings] = answers as [
+    WorldState,
     Ring,
     WorldState,
     RingHealth,
     Learning[],
     Learning[],
-    ...KeyView[],
   ];
+  const stores = [present, state].flatMap(({ nodes }) => Object.values(nodes));
+  const stored = [...new Set(stores.flatMap(({ keys }) => Object.keys(keys)))];
+  const keys = stored.length <= KEYS_MAX ? stored : [];
   const name = (index = -1): string => ring.nodes[index]?.name ?? '';
 
   // In an empty ring, ranges move without any key.
@@ -103,31 +104,57 @@ export async function ringOutlook(
       change.informed.length < running.length - Number(state.nodes[change.node]?.state === 'up') ||
       recoveries.some(({ mechanism }) => mechanism === 'transfer') ||
       health.outstanding.moving > 0);
-  const noticed = node ? noticedOf(run.scheduled, node, ofNode, now) : [];
+  const hasFault = isFaulty(run.scheduled, node, now);
+  const noticed = hasFault
+    ? suspicionsOf(ring, state, node, lastLearnings)
+    : signsOfLife(logs, observersOf(ring, present, node), indexOf(node));
   const moments = [...moves, ...(isTopic ? change.learnings : []), ...noticed]
     .map(({ at_ms }) => at_ms)
     .filter((at_ms) => at_ms > now)
     .sort((one, other) => one - other);
-  const replicasOf = ({ walk }: KeyView): string[] =>
-    walk.flatMap(({ node, place = Infinity }) => (place <= ring.n ? name(node) : []));
-  const replicas = new Map(keys.map((key, i) => [key, views[i] ? replicasOf(views[i]) : []]));
   // No event marks when a sender deletes the range that has moved, but it takes only a disk write.
   const moved_ms = recoveries.findLast(({ mechanism }) => mechanism === 'transfer')?.at_ms;
   const dropped_ms = moved_ms ? Math.min(to_ms, moved_ms + run.settings.request_timeout_ms) : now;
+  const rest_ms = Math.max(moments.at(-1) ?? now, dropped_ms);
+
+  // The account is told at rest. Suspicions of a slow node come and go, so they differ from the last.
+  const [, atRest, learnings, ...views] = (await session.ask('peek', {
+    from_ms: now,
+    questions: [
+      ['seek', rest_ms + ROUNDING_MS],
+      ['state'],
+      ofNode,
+      ...keys.map((key): TrialQuestion => ['key', key]),
+    ],
+  })) as [unknown, WorldState, Learning[], ...KeyView[]];
+  const replicasOf = ({ walk }: KeyView): string[] =>
+    walk.flatMap(({ node, place = Infinity }) => (place <= ring.n ? name(node) : []));
+  const replicas = new Map(keys.map((key, i) => [key, views[i] ? replicasOf(views[i]) : []]));
   return {
     from_ms: now,
-    rest_ms: Math.max(moments.at(-1) ?? now, dropped_ms),
+    rest_ms,
     spentHints: [],
     recoveries,
     gaps: [],
     settings: run.settings,
     ring: {
       change: isTopic ? change : undefined,
-      noticed,
+      noticed: hasFault ? suspicionsOf(ring, atRest, node, learnings) : noticed,
       replicas: keys === stored ? replicas : undefined,
       moments,
     },
   };
+}
+
+/** Returns when to read the log, which fills faster under a workload. */
+function stridesOf({ frame, snap, settings }: Run, to_ms: number): number[] {
+  const ends = snap?.loads.map(({ at_ms, workload }) => at_ms + workload.for_ms) ?? [];
+  // Slow nodes are still working off their queues when it ends.
+  const busy_ms = Math.max(...ends) + settings.request_timeout_ms;
+  const strides: number[] = [];
+  for (let ms = frame.now; ms < to_ms; strides.push(ms))
+    ms = Math.min(to_ms, ms + (ms < busy_ms ? BUSY_STRIDE_MS : STRIDE_MS));
+  return strides;
 }
 
 function changeOf(
@@ -147,30 +174,32 @@ function changeOf(
   };
 }
 
-/**
- * Returns each node's lasting suspicion while a fault lasts, and otherwise its first sign of life.
- * On a lossy network, later suspicions of a running node have nothing to do with the fault.
- */
-function noticedOf(
-  actions: readonly RunAction[],
-  node: string,
-  learnings: readonly Learning[],
-  now: number,
-): Learning[] {
-  const isFaulty = actions.some(
+const isFaulty = (actions: readonly RunAction[], node: string, now: number): boolean =>
+  actions.some(
     ({ fault, nodes, others, from_ms, to_ms = Infinity }) =>
       fault &&
       [...nodes, ...others].includes(node) &&
       from_ms <= now + ROUNDING_MS &&
       to_ms > now + ROUNDING_MS,
   );
-  const beliefs = learnings.filter(({ kind }) => kind === 'failure' || kind === 'recovery');
-  const observers = [...new Set(beliefs.map((one) => one.node))];
-  return observers.flatMap((observer) => {
-    const own = beliefs.filter((one) => one.node === observer);
-    if (isFaulty) return own.slice(-1).filter(({ kind }) => kind === 'failure');
-    const wasSuspected = own.findLast(({ at_ms }) => at_ms <= now)?.kind === 'failure';
-    const first = own.find(({ kind, at_ms }) => kind === 'recovery' && at_ms > now);
-    return wasSuspected && first ? first : [];
-  });
+
+/** Returns the suspicions of a node in a state. `learnings` are of the same time, and give the latest of each kind. */
+function suspicionsOf(
+  ring: Ring,
+  state: WorldState,
+  node: string,
+  learnings: Learning[],
+): Belief[] {
+  const suspecting = observersOf(ring, state, node);
+  return learnings.filter((one) => one.kind === 'failure' && suspecting.includes(one.node));
 }
+
+const observersOf = ({ nodes }: Ring, state: WorldState, node: string): number[] =>
+  nodes.flatMap(({ name, index }) => (state.nodes[name]?.suspects?.includes(node) ? index : []));
+
+/** Returns each observer's first sign of life. On a lossy network, later suspicions have nothing to do with the fault. */
+const signsOfLife = (log: readonly LogEvent[], observers: number[], about: number): Belief[] =>
+  observers.flatMap((node) => {
+    const sign = log.find((one) => one.kind === 'trust' && one.node === node && one.peer === about);
+    return sign ? { node, kind: 'recovery' as const, at_ms: sign.at_ms } : [];
+  });

@@ -1,0 +1,146 @@
+/** The sentences that name a mechanism of recovery, past or future. */
+
+import type { LogEvent } from '../engine/types';
+import {
+  type Clause,
+  clause,
+  isAt,
+  list,
+  type Reading,
+  windowOf,
+} from './oracle-clause.test-support';
+import { copiesIn, type Nodes, same, type Witness } from './oracle-witness.test-support';
+
+const EVENTS: Record<string, LogEvent['kind']> = {
+  'Hinted handoff': 'hint-delivered',
+  'Read repair': 'read-repair',
+  'Anti-entropy': 'mended',
+  'A transfer': 'moved',
+};
+
+/** Whether a node stores a version for itself that it did not store before. */
+export function hasGained(run: Witness, name: string, before: Nodes, after: Nodes): boolean {
+  const keys = run.key ? [run.key] : Object.keys(after[name]?.keys ?? {});
+  return keys.some((key) =>
+    after[name]?.keys[key]?.some((one) => !run.isAmong(before[name]?.keys[key] ?? [], one)),
+  );
+}
+
+function isRecovery(reading: Reading, ...[mechanism, verb, to, from, time]: string[]): boolean {
+  const { run } = reading;
+  const { moved_ms } = run.whatIf;
+  const receivers = list(to ?? '');
+  const senders = list(from ?? '');
+  reading.recovered.push(...receivers);
+  // A range has moved some time after one of its keys has arrived.
+  const event = run.key && mechanism === 'A transfer' ? 'received' : EVENTS[mechanism ?? ''];
+  const all = run.deliveries.filter(({ kind }) => kind === event);
+  const own = all.filter((one) => receivers.includes(one.to));
+  if (verb === 'refilled' && !receivers.every((name) => run.suffered(name, 'erase'))) return false;
+  if (!run.key) {
+    const last_ms = Math.max(...own.map(({ at_ms }) => at_ms));
+    // A node that has been down all the time has sent at most what was in flight.
+    const wasUp = (name: string): boolean =>
+      [run.at(moved_ms - 1000), run.at(moved_ms)].some((it) => it[name]?.state !== 'crashed');
+    return (
+      senders.every(wasUp) &&
+      same(
+        receivers,
+        all.map((one) => one.to),
+      ) &&
+      (!from ||
+        same(
+          senders,
+          own.map((one) => one.from),
+        )) &&
+      (!time || isAt(last_ms, moved_ms, time))
+    );
+  }
+  // The log dates a handoff by its acknowledgement, and a read repair by its departure.
+  const [earliest, latest] = time ? windowOf(moved_ms, time) : [moved_ms - 1e-4, run.whatIf.now_ms];
+  // The log names no sender of a chunk, or of what a coordinator repairs itself with.
+  const hasSent = (name: string): boolean =>
+    own.some(({ from, to, at_ms }) =>
+      ['', to].includes(from) ? run.key in (run.at(at_ms)[name]?.keys ?? {}) : from === name,
+    );
+  return (
+    receivers.every((name) => own.some((one) => one.to === name)) &&
+    senders.every(hasSent) &&
+    receivers.some((name) => hasGained(run, name, run.at(earliest), run.at(latest)))
+  );
+}
+
+/** Whether these are replicas that lack a version which some node stores. */
+const areBehind = (run: Witness, names: string): boolean =>
+  list(names).every(
+    (name) =>
+      run.replicas().includes(name) &&
+      run.newest.some((one) => !run.isAmong(run.nodes[name]?.keys[run.key] ?? [], one)),
+  );
+
+/** Whether each node gains a version, once these nodes have returned, or else all faults have ended. */
+const catchUp = (run: Witness, names: string, returning?: string[]): boolean =>
+  run.comesTrue(
+    (nodes) =>
+      list(names).every(
+        (name) => hasGained(run, name, run.nodes, nodes) || run.hasAll(nodes, name, run.newest),
+      ),
+    returning,
+  );
+
+export const RECOVERY_CLAUSES: Clause[] = [
+  clause(
+    `(${Object.keys(EVENTS).join('|')}) (updated|refilled|reached) <nodes>(?: from <nodes>)?(?: after <time>)?`,
+    isRecovery,
+  ),
+  clause(
+    'Hinted handoff has ended: <nodes> (?:has dropped its hint|have dropped their hints) for <nodes>',
+    ({ run }, holders, owners) => {
+      const handoffs = run.deliveries.filter(({ kind }) => kind === 'hint-delivered');
+      const spent = handoffs.filter(
+        ({ from, to }) => list(holders).includes(from) && list(owners).includes(to),
+      );
+      const isKept = copiesIn(run.nodes, run.key).some(({ node, owner }) =>
+        spent.some(({ from, to }) => from === node && to === owner),
+      );
+      const involved = spent.flatMap(({ from, to }) => [from, to]);
+      return !isKept && same(involved, [...list(holders), ...list(owners)]);
+    },
+  ),
+  clause(
+    'Anti-entropy can (update|refill) <nodes> (?:later|once (?:<nodes> returns?|the nodes return)?((?: and )?the partition heals)?)',
+    ({ run }, verb, names, awaited, heals) => {
+      const choices =
+        !heals && awaited.includes(' or ')
+          ? list(awaited).map((name) => [name])
+          : [awaited && !heals ? list(awaited) : undefined];
+      return (
+        run.settings.anti_entropy &&
+        areBehind(run, names) &&
+        (verb === 'update' || list(names).every((name) => run.suffered(name, 'erase'))) &&
+        list(awaited).every(run.isAbsent) &&
+        (!heals || run.ring.cuts.length > 0) &&
+        choices.every((returning) => catchUp(run, names, returning))
+      );
+    },
+  ),
+  clause('The transfer has not reached <nodes> yet', ({ run, awaited }, names) => {
+    awaited.push(...list(names));
+    const isLeaving = run.actions.some(({ kind }) => kind === 'leave');
+    return isLeaving && areBehind(run, names) && catchUp(run, names);
+  }),
+  clause('Anti-entropy has not reached <nodes> yet', ({ run, awaited }, names) => {
+    awaited.push(...list(names));
+    return run.settings.anti_entropy && areBehind(run, names) && catchUp(run, names, []);
+  }),
+  clause(
+    '(?:Anti-entropy is off, so )?<nodes> waits? for read repair',
+    ({ run }, names) =>
+      !run.settings.anti_entropy && Boolean(run.settings.read_repair) && areBehind(run, names),
+  ),
+  clause(
+    '(?:Anti-entropy and read repair are off, so )?<nodes> waits? for a write',
+    ({ run }, names) =>
+      !run.settings.anti_entropy && !run.settings.read_repair && areBehind(run, names),
+  ),
+];

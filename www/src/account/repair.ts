@@ -1,0 +1,80 @@
+/** Names the repair that is still to come, and what it waits for. */
+
+import { plural } from '../../shared/prose.ts';
+import type { KeyView } from '../engine/types';
+import { hasLeft, isolatedNodes } from '../state/members';
+import { listOf, withVerb } from '../state/name-lists';
+import type { Gap, Outlook } from '../state/outlook/outlook';
+import type { Facts } from './facts';
+import { areSeparated, isReachable, replicasOf } from './reach';
+import { isEmptied } from './recovery';
+
+/** Whether a partition keeps a replica from all its sources, even once these nodes have returned. */
+function staysSeparated(facts: Facts, gap: Gap, returning: readonly string[]): boolean {
+  const { ring } = facts.snap;
+  const endsWithReturn = (cut: (typeof ring.cuts)[number]): boolean =>
+    isolatedNodes({ ...ring, cuts: [cut] }).some((index) =>
+      returning.includes(ring.nodes[index]?.name ?? ''),
+    );
+  const cuts = ring.cuts.filter((cut) => !endsWithReturn(cut));
+  const later = { ...facts, snap: { ...facts.snap, ring: { ...ring, cuts } } };
+  const isAcross = (source: string): boolean => areSeparated(later, source, gap.replica);
+  const serving = gap.sources.filter((name) => isReachable(facts, name));
+  return serving.length > 0 ? serving.every(isAcross) : gap.sources.some(isAcross);
+}
+
+/** Returns when a repair of these replicas can come, such as "C returns", or '' if nothing holds it up. */
+function conditionOf(facts: Facts, gaps: readonly Gap[]): string {
+  const isAbsent = (name: string): boolean => !isReachable(facts, name);
+  const replicas = gaps.map(({ replica }) => replica).filter(isAbsent);
+  const unserved = gaps.map((gap) => gap.sources).filter((names) => names.every(isAbsent));
+  const [sources = []] = unserved;
+  const isOneChoice = replicas.length === 0 && unserved.every((it) => it.join() === sources.join());
+  const returning = [...replicas, ...unserved.flat()];
+  const isSplit = gaps.some((gap) => staysSeparated(facts, gap, returning));
+  if (returning.length === 0) return isSplit ? 'the partition heals' : '';
+  const choice = [sources.slice(0, -1).join(', '), sources.at(-1)].filter(Boolean).join(' or ');
+  const ofSources = isOneChoice ? `${choice} returns` : 'the nodes return';
+  const returns = unserved.length > 0 ? ofSources : withVerb(replicas, 'returns', 'return');
+  return isSplit ? `${returns} and the partition heals` : returns;
+}
+
+/**
+ * Names the repair of the replicas that lack a version, unless a reachable hint waits for them. It
+ * returns a long form, and then a short one.
+ */
+export function repairToCome(facts: Facts, { gaps, settings }: Outlook): string[] {
+  const open = gaps.filter(
+    ({ replica, sources, hinted }) =>
+      sources.length > 0 &&
+      !hinted.some((name) => isReachable(facts, name)) &&
+      !hasLeft(facts.snap.ring, replica),
+  );
+  if (open.length === 0) return [];
+  const replicas = listOf(open.map(({ replica }) => replica));
+  if (settings.anti_entropy) {
+    const condition = conditionOf(facts, open);
+    if (!condition) return [`Anti-entropy has not reached ${replicas} yet.`];
+    const verb = open.every(({ replica }) => isEmptied(facts, replica)) ? 'refill' : 'update';
+    const what = `Anti-entropy can ${verb} ${replicas}`;
+    return [`${what} once ${condition}.`, `${what} later.`];
+  }
+  const waits = `${replicas} ${plural(open.length, 'waits', 'wait')}`;
+  return settings.read_repair
+    ? [`Anti-entropy is off, so ${waits} for read repair.`, `${waits} for read repair.`]
+    : [`Anti-entropy and read repair are off, so ${waits} for a write.`, `${waits} for a write.`];
+}
+
+/** Names the transfer to the nodes that take a removed node's place, if it has not reached them. */
+export function transferToCome(facts: Facts, view: KeyView, { gaps }: Outlook): string {
+  const { ring, actions } = facts.snap;
+  const hasValue = view.alive.some(({ deleted }) => !deleted);
+  if (!hasValue || actions.every(({ kind }) => kind !== 'leave')) return '';
+  const stores = view.holders.flatMap(({ node, hint_for, versions }) =>
+    hint_for === undefined && versions.length > 0 ? (ring.nodes[node]?.name ?? []) : [],
+  );
+  const receivers = replicasOf(facts, view).filter(
+    (name) => !stores.includes(name) && gaps.every(({ replica }) => replica !== name),
+  );
+  return receivers.length > 0 ? `The transfer has not reached ${listOf(receivers)} yet.` : '';
+}
