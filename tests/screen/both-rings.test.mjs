@@ -3,8 +3,8 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { EAST_CUT_OFF, kill } from '../../www/src/state/shop.test-support';
-import { caption, headline, reason } from '../../www/src/ui/health-words';
-import { incidentSteps, repairNote } from '../../www/src/ui/incident-steps';
+import { caption, headline, reason } from '../../www/src/ui/shop/health-words';
+import { incidentSteps, repairNote } from '../../www/src/ui/shop/incident-steps';
 import { loadModule } from '../stack/world.mjs';
 import { EAST, EDGE, withShop } from './shop.mjs';
 import { SHOPS } from './shops.mjs';

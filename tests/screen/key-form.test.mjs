@@ -8,7 +8,7 @@ import { liveKeyRing } from '../../www/src/features/live/key-ring';
 import { simulatedKeyRing } from '../../www/src/shell/simulated-keys';
 import { openApp } from '../../www/src/state/test-engine';
 import { visible } from '../../www/src/ui/invisible';
-import { KeyForm } from '../../www/src/ui/key-form';
+import { KeyForm } from '../../www/src/ui/key-form/key-form';
 import { loadModule } from '../stack/world.mjs';
 import { dispatch, rendered } from './controls.mjs';
 import { weighted } from './screen.mjs';

@@ -3,8 +3,8 @@
 import { beforeAll, expect, test, vi } from 'vitest';
 import { sentenceOf } from '../../www/src/features/shop/words';
 import { kill, restart } from '../../www/src/state/shop.test-support';
-import { headline } from '../../www/src/ui/health-words';
-import { incidentSteps } from '../../www/src/ui/incident-steps';
+import { headline } from '../../www/src/ui/shop/health-words';
+import { incidentSteps } from '../../www/src/ui/shop/incident-steps';
 import { loadModule } from '../stack/world.mjs';
 import { EDGE, fromJournal, shown, withShop } from './shop.mjs';
 

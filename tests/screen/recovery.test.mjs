@@ -2,7 +2,7 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { EAST_CUT_OFF, kill, restart } from '../../www/src/state/shop.test-support';
-import { elapsed } from '../../www/src/ui/health-words';
+import { elapsed } from '../../www/src/ui/shop/health-words';
 import { loadModule } from '../stack/world.mjs';
 import { EAST, shown, withShop } from './shop.mjs';
 import { settingsOf } from './visit.mjs';

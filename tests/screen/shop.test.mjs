@@ -7,8 +7,8 @@ import { slowDeviceText } from '../../www/src/features/live/shop-widgets';
 import { routeOf } from '../../www/src/live/observing/sample';
 import { transportsOf } from '../../www/src/live/observing/transports';
 import { isTellable } from '../../www/src/live/observing/write-story';
-import { reason } from '../../www/src/ui/health-words';
-import { incidentSteps } from '../../www/src/ui/incident-steps';
+import { reason } from '../../www/src/ui/shop/health-words';
+import { incidentSteps } from '../../www/src/ui/shop/incident-steps';
 import { loadModule } from '../stack/world.mjs';
 import {
   down,

@@ -25,6 +25,8 @@ const BELOW_FEATURES = [
   'live/acting',
   'live',
   'ui',
+  'ui/key-form',
+  'ui/shop',
   'ui/ring',
 ];
 const FOLDERS = [...BELOW_FEATURES, 'features/one', 'features/other', 'shell'];

@@ -1,8 +1,8 @@
 /** Says who knows of a join or a removal, and how the others have noticed a fault. */
 
 import { counted, plural } from '../../shared/prose.ts';
+import { hasLeft } from '../engine/members';
 import type { Learning } from '../engine/types';
-import { hasLeft } from '../state/members';
 import type { Belief, MembershipChange } from '../state/outlook/outlook';
 import { duration } from '../state/text';
 import type { Facts } from './facts';

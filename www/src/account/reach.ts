@@ -1,7 +1,7 @@
 /** Which nodes a client can be served by, and why not by the others. */
 
+import { isolatedNodes } from '../engine/members';
 import type { Cut, KeyView } from '../engine/types';
-import { isolatedNodes } from '../state/members';
 import type { Facts } from './facts';
 
 export type Absence = 'down' | 'paused' | 'cut off' | 'removed' | 'not reporting';

@@ -1,8 +1,8 @@
 /** Names the repair that is still to come, and what it waits for. */
 
 import { plural } from '../../shared/prose.ts';
+import { hasLeft, isolatedNodes } from '../engine/members';
 import type { KeyView } from '../engine/types';
-import { hasLeft, isolatedNodes } from '../state/members';
 import { listOf, withVerb } from '../state/name-lists';
 import type { Gap, Outlook } from '../state/outlook/outlook';
 import type { Facts } from './facts';

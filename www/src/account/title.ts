@@ -1,11 +1,11 @@
 /** The question that a what-if asks. It names only what holds in the run. */
 
+import { nodeHitBy } from '../engine/members';
 import type { RunAction } from '../engine/types';
 import { type Change, changesOf, lastsAt } from '../state/changes';
 import type { ScriptEntry } from '../state/content/format';
 import { isRequest, keyOf } from '../state/detour-script';
 import { type FaultKind, isFault, type Phrase } from '../state/faults';
-import { nodeHitBy } from '../state/members';
 import { listOf, withVerb } from '../state/name-lists';
 import type { RunView } from '../state/run-store';
 import { shortened } from '../state/text';

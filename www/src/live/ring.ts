@@ -13,7 +13,7 @@ import { CART } from '../state/content/scenarios';
 import { Emitter } from '../state/emitter';
 import { rememberWatched } from '../state/rings';
 import { RunStore } from '../state/run-store';
-import type { Situation } from '../state/situation';
+import type { Situation } from '../state/shop/situation';
 import { UiState } from '../state/ui-state';
 import { connectVisit } from './acting/balancer';
 import { Client } from './acting/client';

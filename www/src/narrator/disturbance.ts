@@ -1,7 +1,7 @@
 /** Decides whether a fault has departed from the first minute's script, and hit a request. */
 
+import { nodeHitBy } from '../engine/members';
 import type { OpView, RunAction } from '../engine/types';
-import { nodeHitBy } from '../state/members';
 import type { Cart } from './cart';
 
 export interface Disturbed {

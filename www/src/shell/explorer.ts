@@ -6,7 +6,7 @@ import type { ShopPanels } from '../features/shop/panels';
 import type { Storyteller } from '../features/stories/stories';
 import type { App } from '../state/app';
 import { isFirstMinute, isLearn } from '../state/layout';
-import type { Stories } from '../state/stories';
+import type { Stories } from '../state/shop/stories';
 import { adopt } from '../ui/adopt';
 import type { Overlay } from '../ui/mode';
 

@@ -7,7 +7,7 @@ import { LIVE_TICKS } from '../features/shop/ticks';
 import type { UiState } from '../state/ui-state';
 import { adopt } from '../ui/adopt';
 import type { Region } from '../ui/mode';
-import type { ShopRing, ShopView } from '../ui/shop-ring';
+import type { ShopRing, ShopView } from '../ui/shop/shop-ring';
 import { strip } from './guide';
 import { Sheet } from './sheet';
 

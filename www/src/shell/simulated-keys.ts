@@ -2,8 +2,8 @@
 
 import { factsOf } from '../account/facts';
 import type { App } from '../state/app';
-import { situationOf } from '../ui/health-situation';
-import type { KeyRing } from '../ui/key-client';
+import type { KeyRing } from '../ui/key-form/key-client';
+import { situationOf } from '../ui/shop/health-situation';
 
 const STEP_MS = 100;
 

@@ -10,12 +10,12 @@ import { isShop, nodeCount, ONE_TOKEN_MAX, withPlacement } from '../state/shop/s
 import { compareDesigns, openShop, replay } from '../state/shop-runs';
 import { toDemonstration } from '../state/teaching';
 import { placeLink } from '../ui/header';
-import type { Offer } from '../ui/health-panel';
-import { situationOf } from '../ui/health-situation';
-import { KeyForm } from '../ui/key-form';
-import { gossipOffer } from '../ui/offers';
-import { offersFor, undosFor } from '../ui/repairs';
-import type { ShopPage, ShopRing } from '../ui/shop-ring';
+import { KeyForm } from '../ui/key-form/key-form';
+import type { Offer } from '../ui/shop/health-panel';
+import { situationOf } from '../ui/shop/health-situation';
+import { gossipOffer } from '../ui/shop/offers';
+import { offersFor, undosFor } from '../ui/shop/repairs';
+import type { ShopPage, ShopRing } from '../ui/shop/shop-ring';
 import { simulatedKeyRing } from './simulated-keys';
 
 export { SlowMotion } from '../features/recovery/slow-motion';

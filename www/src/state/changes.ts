@@ -1,9 +1,9 @@
 /** Reads from a run what a visitor has changed in a what-if. */
 
 import { changesMembership, isCrash } from '../engine/actions';
+import { nodeHitBy } from '../engine/members';
 import type { RunAction } from '../engine/types';
 import type { ScriptEntry } from './content/format';
-import { nodeHitBy } from './members';
 
 export interface Change {
   action: RunAction;

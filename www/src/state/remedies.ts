@@ -2,8 +2,8 @@
 
 import type { Command } from '../engine/actions';
 import { type Control, FAULTS } from './faults';
-import type { Situation } from './situation';
-import { asZones } from './zones';
+import type { Situation } from './shop/situation';
+import { asZones } from './shop/zones';
 
 export interface Remedy {
   label: string;

@@ -5,7 +5,7 @@ import type { App } from './app';
 import type { ScenarioJson } from './content/scenarios';
 import { subjectOfRerun } from './content/subject';
 import { type Config, type Entry, RUSH, SHOP } from './shop/scenario';
-import { cutOff } from './zones';
+import { cutOff } from './shop/zones';
 
 /** A new shop opens at this time, with its carts filled and some steady traffic behind it. */
 export const OPENING_MS = 3000;

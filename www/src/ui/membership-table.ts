@@ -1,10 +1,10 @@
 /** Membership: each row believes, each column is whom about; the truth stands in the heads. */
 
 import { html, type TemplateResult } from 'lit';
+import { hasLeft } from '../engine/members';
 import { MEMBERS_MAX } from '../engine/protocol';
 import type { WorldNode } from '../engine/types';
 import type { App } from '../state/app';
-import { hasLeft } from '../state/members';
 import { headsOf, listOf, ROWS_MAX, table } from './table';
 
 type Deps = Pick<App, 'run'>;

@@ -1,8 +1,8 @@
 /** Accessible names: a test finds a thing as a person does. */
 
+import { hasLeft } from '../engine/members';
 import type { App } from '../state/app';
 import { busyPercent } from '../state/capacity';
-import { hasLeft } from '../state/members';
 import { isShop } from '../state/shop/scenario';
 import { count } from '../state/text';
 

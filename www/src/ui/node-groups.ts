@@ -2,7 +2,7 @@
 
 import { listed } from '../../shared/prose.ts';
 import type { Cut } from '../engine/types';
-import { asZones, type Zone } from '../state/zones';
+import { asZones, type Zone } from '../state/shop/zones';
 
 /** A sentence counts the nodes if it would have to list more than these. */
 export const NAMES_MAX = 5;

@@ -6,8 +6,8 @@
 import { html, type TemplateResult } from 'lit';
 import type { Invariant } from '../../engine/types';
 import type { App } from '../../state/app';
+import type { ExampleKind } from '../../state/shop/stories';
 import { hasWorkload } from '../../state/shop/traffic';
-import type { ExampleKind } from '../../state/stories';
 import { foremost } from '../../state/telling';
 import { valueText } from '../../state/text';
 import { type Mark, markIcon } from '../../ui/marks';

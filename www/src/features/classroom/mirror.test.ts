@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Stories } from '../../state/stories';
+import type { Stories } from '../../state/shop/stories';
 import { openApp } from '../../state/test-engine';
 import { Mirror } from './mirror';
 

@@ -3,7 +3,7 @@ import { presenterMessage } from '../../../shared/room-schemas';
 import type { Slide, ToAll } from '../../../shared/room-texts';
 import { withAsk } from '../../state/content/format';
 import { LESSONS } from '../../state/content/lessons';
-import type { Stories } from '../../state/stories';
+import type { Stories } from '../../state/shop/stories';
 import { openApp } from '../../state/test-engine';
 import { Follower } from './follower';
 import { Mirror } from './mirror';

@@ -4,7 +4,7 @@ import { html, type TemplateResult } from 'lit';
 import type { RunView } from '../../state/run-store';
 import { zoneNames } from '../../state/shop/scenario';
 import { shoppersOf } from '../../state/shop/traffic';
-import { busyCartsRemark, modelSentence } from '../../ui/outcomes-words';
+import { busyCartsRemark, modelSentence } from '../../ui/shop/outcomes-words';
 import type { Trial } from './replay';
 
 const METHOD = [

@@ -3,13 +3,13 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import { isCrash } from '../../engine/actions';
-import { failedChanges, failedRequests, staleReads } from '../../state/outcomes';
 import type { RunView } from '../../state/run-store';
+import { failedChanges, failedRequests, staleReads } from '../../state/shop/outcomes';
 import { isShop } from '../../state/shop/scenario';
+import { type Zone, zonesOf } from '../../state/shop/zones';
 import { compareUnderPartition } from '../../state/shop-runs';
 import { count } from '../../state/text';
-import { type Zone, zonesOf } from '../../state/zones';
-import { elapsed } from '../../ui/health-words';
+import { elapsed } from '../../ui/shop/health-words';
 import { alone, ask, isAnswerTable, otherOf, tableOf, wordsOf } from './against';
 import { assumptions } from './assumptions';
 import { type Design, featuredOf } from './designs';

@@ -11,10 +11,10 @@ import {
   staleReads,
   sumOf,
   wholeMs,
-} from '../../state/outcomes';
+} from '../../state/shop/outcomes';
 import { figure } from '../../state/text';
-import { elapsed } from '../../ui/health-words';
 import type { Mark } from '../../ui/marks';
+import { elapsed } from '../../ui/shop/health-words';
 import type { Trial } from './replay';
 
 export interface Cell {

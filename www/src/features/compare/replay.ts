@@ -6,7 +6,7 @@ import type { Engine } from '../../engine/client';
 import type { Reader } from '../../engine/protocol';
 import type { Incident, Outcomes, RunAction } from '../../engine/types';
 import type { ScenarioJson } from '../../state/content/scenarios';
-import { readsWithSiblings, type Share } from '../../state/outcomes';
+import { readsWithSiblings, type Share } from '../../state/shop/outcomes';
 import { type Plan, planOf, type Scope } from './plan';
 
 export const AFTER_RECOVERY_MS = 10_000;

@@ -3,11 +3,11 @@
 import { listed } from '../../../shared/prose.ts';
 import { isCrash, nodeOf } from '../../engine/actions';
 import type { RunAction } from '../../engine/types';
-import { failedChanges } from '../../state/outcomes';
+import { failedChanges } from '../../state/shop/outcomes';
+import { asZones, type Zone } from '../../state/shop/zones';
 import { count } from '../../state/text';
-import { asZones, type Zone } from '../../state/zones';
-import { elapsed, listOf } from '../../ui/health-words';
 import { groupOf } from '../../ui/node-groups';
+import { elapsed, listOf } from '../../ui/shop/health-words';
 import { isClearlyMore, type Metric } from './metrics';
 import type { Disturbances, Plan } from './plan';
 import type { Trial } from './replay';

@@ -1,7 +1,7 @@
 /** What the visitor can do to the ring while the picture of gossip is open. */
 
-import type { GossipControls, Traffic } from '../../ui/gossip-ring';
-import type { Offer } from '../../ui/health-panel';
+import type { GossipControls, Traffic } from '../../ui/shop/gossip-ring';
+import type { Offer } from '../../ui/shop/health-panel';
 import type { NodeAction } from '../../ui/view';
 import { type Frame, isAboutMembers, suspecting } from './frame';
 import type { Player } from './player';

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import type { Absence } from '../../state/gossip';
+import type { Absence } from '../../state/shop/gossip';
 import { Knowledge } from './knowledge';
 
 /** Node 0 is followed. It has counted to 9, but has told nobody more than 8. */

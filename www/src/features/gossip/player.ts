@@ -1,8 +1,8 @@
 /** Shows the frames of a topic one after another, and lets the user pause and step. */
 
-import type { GossipNode, Position, Topic } from '../../state/gossip';
 import { isSame } from '../../state/same';
-import type { GossipRing } from '../../ui/gossip-ring';
+import type { GossipNode, Position, Topic } from '../../state/shop/gossip';
+import type { GossipRing } from '../../ui/shop/gossip-ring';
 import { type Frame, isAboutSilence } from './frame';
 import { SECOND_MS, Sequence } from './sequence';
 

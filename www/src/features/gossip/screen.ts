@@ -2,12 +2,12 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
-import type { Position, Topic } from '../../state/gossip';
 import type { Clicker, KeyPress } from '../../state/keys';
 import { isSame } from '../../state/same';
-import type { GossipControls, GossipRing, GossipView } from '../../ui/gossip-ring';
-import type { Offer } from '../../ui/health-panel';
+import type { Position, Topic } from '../../state/shop/gossip';
 import type { Screen } from '../../ui/mode';
+import type { GossipControls, GossipRing, GossipView } from '../../ui/shop/gossip-ring';
+import type { Offer } from '../../ui/shop/health-panel';
 import { countCard } from './curve';
 import { type Frame, isAboutMembers } from './frame';
 import { Interference } from './interference';

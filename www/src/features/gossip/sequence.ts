@@ -9,8 +9,8 @@
  */
 
 import type { GossipEvent, GossipRules } from '../../engine/types';
-import type { GossipEntry, GossipNode, Recording, Topic } from '../../state/gossip';
-import type { GossipRing } from '../../ui/gossip-ring';
+import type { GossipEntry, GossipNode, Recording, Topic } from '../../state/shop/gossip';
+import type { GossipRing } from '../../ui/shop/gossip-ring';
 import { type Frame, frameOf, isComplete } from './frame';
 import { Knowledge } from './knowledge';
 import { Spread } from './spread';

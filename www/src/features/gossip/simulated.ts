@@ -1,6 +1,7 @@
 /** Records gossip in a simulated run. A replay does that beside the run, so no digest changes. */
 
 import { changesMembership, ROUNDING_MS } from '../../engine/actions';
+import { hasLeft } from '../../engine/members';
 import type { Question } from '../../engine/protocol';
 import type { GossipFaults, GossipTrace } from '../../engine/types';
 import type { App } from '../../state/app';
@@ -12,10 +13,9 @@ import {
   type GossipNode,
   type Recording,
   type Topic,
-} from '../../state/gossip';
-import { hasLeft } from '../../state/members';
-import type { GossipRing } from '../../ui/gossip-ring';
+} from '../../state/shop/gossip';
 import { givenTurns, tintsOf, turnsOf } from '../../ui/ring/turns';
+import type { GossipRing } from '../../ui/shop/gossip-ring';
 
 /** A replay begins this much earlier than needed, to see the calls that are still under way. */
 const LEAD_MS = 2_000;

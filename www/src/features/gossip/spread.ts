@@ -1,7 +1,7 @@
 /** One piece of news on its way: a heartbeat, a join or a removal, and who has heard it. */
 
 import type { GossipEvent, Heartbeat } from '../../engine/types';
-import { type Faults, type GossipEntry, isNewer } from '../../state/gossip';
+import { type Faults, type GossipEntry, isNewer } from '../../state/shop/gossip';
 import type { Knowledge } from './knowledge';
 
 /** `fault` follows a heartbeat too, but in real time, and until the suspicions have settled. */

@@ -1,7 +1,7 @@
 /** The sentence, the count and the legend of a frame. */
 
 import { listed } from '../../../shared/prose.ts';
-import type { Absence } from '../../state/gossip';
+import type { Absence } from '../../state/shop/gossip';
 import { count, duration } from '../../state/text';
 import { clause } from '../../ui/node-groups';
 import {

@@ -2,18 +2,24 @@
 
 import { nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
-import { failedRequests } from '../../state/outcomes';
+import { failedRequests } from '../../state/shop/outcomes';
 import { isShop } from '../../state/shop/scenario';
-import type { Situation } from '../../state/situation';
-import { briefPanel, type PanelContent, panel } from '../../ui/health-panel';
-import { situationOf } from '../../ui/health-situation';
-import { incidentSteps } from '../../ui/incident-steps';
-import { gossipOffer, keepingFocus, recoveryOffer, skipOffer, writeOffer } from '../../ui/offers';
-import { type Examples, outcomesPanel } from '../../ui/outcomes-panel';
-import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/outcomes-words';
-import { offersFor } from '../../ui/repairs';
+import type { Situation } from '../../state/shop/situation';
+import { briefPanel, type PanelContent, panel } from '../../ui/shop/health-panel';
+import { situationOf } from '../../ui/shop/health-situation';
+import { incidentSteps } from '../../ui/shop/incident-steps';
+import {
+  gossipOffer,
+  keepingFocus,
+  recoveryOffer,
+  skipOffer,
+  writeOffer,
+} from '../../ui/shop/offers';
+import { type Examples, outcomesPanel } from '../../ui/shop/outcomes-panel';
+import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/shop/outcomes-words';
+import { offersFor } from '../../ui/shop/repairs';
 
-export { default as styles } from '../../ui/health-panel.css?inline';
+export { default as styles } from '../../ui/shop/health-panel.css?inline';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'guide'>;
 

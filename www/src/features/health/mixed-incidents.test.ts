@@ -4,9 +4,9 @@ import { expect, test } from 'vitest';
 import { pausedShop } from '../../state/paused-shop.test-support';
 import { progressOf } from '../../state/shop/progress';
 import { EAST_CUT_OFF, kill, restart, STOP, traffic } from '../../state/shop.test-support';
-import { situationOf } from '../../ui/health-situation';
-import { incidentSteps } from '../../ui/incident-steps';
-import { offersFor } from '../../ui/repairs';
+import { situationOf } from '../../ui/shop/health-situation';
+import { incidentSteps } from '../../ui/shop/incident-steps';
+import { offersFor } from '../../ui/shop/repairs';
 
 /** Plays each group of commands for six seconds. */
 async function after(groups, settings = {}) {

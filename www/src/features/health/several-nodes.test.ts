@@ -1,10 +1,10 @@
 import { expect, test } from 'vitest';
 import { pausedShop } from '../../state/paused-shop.test-support';
+import type { Situation } from '../../state/shop/situation';
 import { HALVES, kill, restart } from '../../state/shop.test-support';
-import type { Situation } from '../../state/situation';
-import { situationOf } from '../../ui/health-situation';
-import { caption, reason } from '../../ui/health-words';
-import { incidentSteps } from '../../ui/incident-steps';
+import { situationOf } from '../../ui/shop/health-situation';
+import { caption, reason } from '../../ui/shop/health-words';
+import { incidentSteps } from '../../ui/shop/incident-steps';
 
 const ALL = [...'ABCDEFGHIJKL'];
 const kills = (nodes: Iterable<string>) => [...nodes].map((node) => kill(node));

@@ -1,10 +1,10 @@
 /** The buttons that between them undo every lasting fault of a detour. */
 
+import { nodeHitBy } from '../../engine/members';
 import type { RunAction } from '../../engine/types';
 import { changesOf, lastingFaults } from '../../state/changes';
 import type { ScriptEntry } from '../../state/content/format';
 import { faultOf } from '../../state/faults';
-import { nodeHitBy } from '../../state/members';
 import type { RunView } from '../../state/run-store';
 import { groupOf } from '../../ui/node-groups';
 import type { Offer } from './detour-requests';

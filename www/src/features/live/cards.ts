@@ -2,8 +2,8 @@
 
 import { HOSTS, type Member } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
-import type { Zone } from '../../state/zones';
-import type { Card } from '../../ui/shop-ring';
+import type { Zone } from '../../state/shop/zones';
+import type { Card } from '../../ui/shop/shop-ring';
 import type { PowerCuts } from './power-cuts';
 
 /** A node that does not report stays where it last ran. */

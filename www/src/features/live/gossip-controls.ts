@@ -1,7 +1,7 @@
 /** What the picture of gossip may do to a live ring's network and traffic. */
 
 import type { LiveRing } from '../../live/ring';
-import type { GossipControls } from '../../ui/gossip-ring';
+import type { GossipControls } from '../../ui/shop/gossip-ring';
 import type { LiveShop } from './shop';
 
 export function gossipControls(

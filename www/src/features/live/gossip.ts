@@ -10,9 +10,9 @@ import {
   type GossipNode,
   type Recording,
   type Topic,
-} from '../../state/gossip';
-import type { GossipRing } from '../../ui/gossip-ring';
+} from '../../state/shop/gossip';
 import { tintsOf, turnsOf } from '../../ui/ring/turns';
+import type { GossipRing } from '../../ui/shop/gossip-ring';
 
 const FAULTS_MAX = 64;
 const DEPARTED_MAX = 8;

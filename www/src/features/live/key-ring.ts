@@ -4,10 +4,10 @@ import { keyHash } from '../../../pkg/dynamo_peer.js';
 import { factsOf } from '../../account/facts';
 import type { Commands } from '../../live/acting/commands';
 import type { LiveRing } from '../../live/ring';
+import { zonesOf } from '../../state/shop/zones';
 import type { Versioning } from '../../state/versions';
-import { zonesOf } from '../../state/zones';
-import type { KeyRing } from '../../ui/key-client';
-import { keysAddress } from '../../ui/key-curl';
+import type { KeyRing } from '../../ui/key-form/key-client';
+import { keysAddress } from '../../ui/key-form/key-curl';
 import { isYetToBeShown } from './narration';
 
 export function liveKeyRing(ring: LiveRing, commands: Commands): KeyRing {

@@ -7,12 +7,12 @@ import { EXPIRED, LIMIT_MINUTES, type Shoppers } from '../../live/acting/shopper
 import { CARTS } from '../../live/observing/carts';
 import type { LiveExample } from '../../live/observing/examples';
 import type { LiveRing } from '../../live/ring';
-import type { Situation } from '../../state/situation';
-import type { Offer, PanelContent } from '../../ui/health-panel';
-import { incidentSteps } from '../../ui/incident-steps';
+import type { Situation } from '../../state/shop/situation';
 import { hasManual } from '../../ui/manual';
-import { type Examples, outcomesPanel } from '../../ui/outcomes-panel';
-import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/outcomes-words';
+import type { Offer, PanelContent } from '../../ui/shop/health-panel';
+import { incidentSteps } from '../../ui/shop/incident-steps';
+import { type Examples, outcomesPanel } from '../../ui/shop/outcomes-panel';
+import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/shop/outcomes-words';
 import { countdowns } from './countdowns';
 import { perform } from './narration';
 import { problems } from './problems';

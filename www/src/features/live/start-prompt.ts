@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { StartProgress } from '../../live/hosting/start-progress';
 import { clause } from '../../ui/node-groups';
-import type { Prompt } from '../../ui/shop-ring';
+import type { Prompt } from '../../ui/shop/shop-ring';
 import { smallerSize } from './ring-sizes';
 
 type Counts = Pick<StartProgress, 'total' | 'running' | 'connected'>;

@@ -4,10 +4,10 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { canHold } from '../../live/acting/ring-hold';
 import type { FollowedWrite } from '../../live/observing/follower';
 import type { LiveRing } from '../../live/ring';
-import type { Topic } from '../../state/gossip';
 import type { Clicker } from '../../state/keys';
-import type { GossipView } from '../../ui/gossip-ring';
+import type { Topic } from '../../state/shop/gossip';
 import type { Screen } from '../../ui/mode';
+import type { GossipView } from '../../ui/shop/gossip-ring';
 import { storyCaption } from '../../ui/story-caption';
 
 export class StoryScreen {

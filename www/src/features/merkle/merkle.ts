@@ -11,9 +11,9 @@ import type { Step } from '../../state/content/format';
 import { isLearn } from '../../state/layout';
 import { bytes, count, figure } from '../../state/text';
 import { valued } from '../../ui/cards';
-import { cartBarStyles, withCartBar } from '../../ui/cart-bar';
 import { nodeTag } from '../../ui/node-tag';
-import { Still } from '../../ui/still';
+import { cartBarStyles, withCartBar } from '../../ui/shop/cart-bar';
+import { Still } from '../../ui/shop/still';
 import type { MakeView, View } from '../../ui/view';
 import styles from './merkle.css?inline';
 

@@ -4,11 +4,11 @@ import { html, nothing, svg, type TemplateResult } from 'lit';
 import { positionAt, tokensOf } from '../../../shared/positions.ts';
 import type { HashSpace, KeyView, Ring } from '../../engine/types';
 import type { App } from '../../state/app';
-import { MARK_OF_STATE } from '../../ui/key-states';
 import { drawMark } from '../../ui/marks';
 import { lookOf } from '../../ui/names';
 import { marksOf } from '../../ui/ring/marks';
 import { tintsOf } from '../../ui/ring/turns';
+import { MARK_OF_STATE } from '../../ui/shop/key-states';
 import { discPath, tintOf } from '../../ui/tint';
 
 /** Returns the lowest row for each position in which it is `gap` away from the earlier ones. */

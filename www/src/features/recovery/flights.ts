@@ -1,7 +1,7 @@
 /** Turns the deliveries of a simulated recovery into flights that are long enough to see. */
 
 import type { HintGroup, RecoveryEvent } from '../../engine/types';
-import type { Flight } from '../../state/recovery';
+import type { Flight } from '../../state/shop/recovery';
 
 /** Deliveries over one link that would overlap on the screen. The first one ends the flight. */
 export interface Batch extends Omit<Flight, 'count'> {

@@ -7,8 +7,8 @@ import { changesMembership } from '../../engine/actions';
 import type { Question } from '../../engine/protocol';
 import type { RecoveryTrace, RunAction } from '../../engine/types';
 import type { App } from '../../state/app';
-import { slowdownOf, WATCHABLE_MS } from '../../state/recovery';
 import type { RunView } from '../../state/run-store';
+import { slowdownOf, WATCHABLE_MS } from '../../state/shop/recovery';
 import { type Batch, batchesOf } from './flights';
 
 export interface Forecast {

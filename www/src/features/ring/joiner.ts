@@ -5,9 +5,9 @@ import { positionOf } from '../../../shared/position-labels.ts';
 import { tokensOf } from '../../../shared/positions.ts';
 import type { App } from '../../state/app';
 import { Planner } from '../../state/planner';
+import { joinObstacle } from '../../state/shop/zones';
 import { numberForEngine } from '../../state/typed-number';
 import { typedPosition } from '../../state/typed-position';
-import { joinObstacle } from '../../state/zones';
 import { planned } from '../../ui/moves';
 import { freeName } from '../../ui/names';
 

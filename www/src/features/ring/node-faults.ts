@@ -1,12 +1,12 @@
 /** What the menu of a simulated node offers. */
 
+import { hasLeft, isOneSide, isolatedNodes } from '../../engine/members';
 import type { App } from '../../state/app';
 import { ALL_FAULTS, FAULTS, type NodeCondition } from '../../state/faults';
 import { hasControls, isLearn } from '../../state/layout';
-import { hasLeft, isOneSide, isolatedNodes } from '../../state/members';
 import { stateWord } from '../../ui/names';
-import { gossipOffer } from '../../ui/offers';
 import { faultActions, otherActions } from '../../ui/ring/node-actions';
+import { gossipOffer } from '../../ui/shop/offers';
 import type { NodeAction } from '../../ui/view';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'actions' | 'guide'>;

@@ -3,7 +3,7 @@
 import type { OpView, Sequence } from '../../engine/types';
 import { isOfWorkload } from '../../state/request-names';
 import { count, shortened, valueText } from '../../state/text';
-import { elapsed } from '../../ui/health-words';
+import { elapsed } from '../../ui/shop/health-words';
 import type { Span } from './scale';
 
 export interface Tick {

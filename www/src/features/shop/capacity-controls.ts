@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { RUSH } from '../../state/shop/scenario';
 import { shoppersOf } from '../../state/shop/traffic';
-import type { ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
+import type { ShopPage, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
 import { growth, type Scaling, shrinkage } from './scaling';
 
 /** The slider's stops, in requests a second. */

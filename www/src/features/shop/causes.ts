@@ -4,12 +4,12 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Command } from '../../engine/actions';
 import { FAULTS } from '../../state/faults';
 import { shoppersOf } from '../../state/shop/traffic';
-import { asZones, cutOff, reconnections, type Zone } from '../../state/zones';
+import { asZones, cutOff, reconnections, type Zone } from '../../state/shop/zones';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
-import type { Offer } from '../../ui/health-panel';
 import { markIcon } from '../../ui/marks';
-import { modelSentence } from '../../ui/outcomes-words';
-import type { Card, ShopRing, ShopSituation, ShopWidgets } from '../../ui/shop-ring';
+import type { Offer } from '../../ui/shop/health-panel';
+import { modelSentence } from '../../ui/shop/outcomes-words';
+import type { Card, ShopRing, ShopSituation, ShopWidgets } from '../../ui/shop/shop-ring';
 import { shapeClass, tintOf } from '../../ui/tint';
 
 /** The page's own parts of "More actions". */

@@ -3,7 +3,7 @@
 import { nothing, type TemplateResult } from 'lit';
 import type { UiState } from '../../state/ui-state';
 import type { Screen, Widgets } from '../../ui/mode';
-import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
+import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
 import type { Demonstration } from './demonstration';
 import { ShopPanels } from './panels';
 import { questionPanel } from './question-panel';

@@ -2,8 +2,8 @@
 
 import { FAULTS } from '../../state/faults';
 import { shoppersOf } from '../../state/shop/traffic';
-import type { Offer } from '../../ui/health-panel';
-import type { ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
+import type { Offer } from '../../ui/shop/health-panel';
+import type { ShopPage, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
 import { KILL } from './tasks';
 
 const STEPS = ['neighbour', 'write', 'detection'] as const;

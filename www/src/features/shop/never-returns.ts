@@ -4,10 +4,10 @@ import { plural } from '../../../shared/prose.ts';
 import { nodeOf, ROUNDING_MS } from '../../engine/actions';
 import type { RunAction } from '../../engine/types';
 import { FAULTS } from '../../state/faults';
-import type { Situation } from '../../state/situation';
+import type { Situation } from '../../state/shop/situation';
 import { count } from '../../state/text';
-import { elapsed, everyKey } from '../../ui/health-words';
-import type { Prompt, ShopRing, ShopSituation } from '../../ui/shop-ring';
+import { elapsed, everyKey } from '../../ui/shop/health-words';
+import type { Prompt, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
 import { someNode, type Task } from './tasks';
 
 /** Far longer than any failure detection or repair takes. */

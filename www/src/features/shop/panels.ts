@@ -2,13 +2,13 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { OpView } from '../../engine/types';
-import { failedChanges } from '../../state/outcomes';
+import { failedChanges } from '../../state/shop/outcomes';
 import { isUnderLoad } from '../../state/shop/traffic';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
-import { type Offer, statusCard } from '../../ui/health-panel';
-import { headline } from '../../ui/health-words';
 import type { Screen, Widgets } from '../../ui/mode';
-import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
+import { type Offer, statusCard } from '../../ui/shop/health-panel';
+import { headline } from '../../ui/shop/health-words';
+import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
 import { sign } from '../../ui/sign';
 import { statement } from '../../ui/statement';
 import { CapacityControls } from './capacity-controls';

@@ -2,15 +2,15 @@
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Sim } from '../../../pkg/dynamo_playground.js';
-import { servedRequests } from '../../state/outcomes';
 import { pausedShop } from '../../state/paused-shop.test-support';
+import { servedRequests } from '../../state/shop/outcomes';
 import { RUSH, SHOP, withPlacement } from '../../state/shop/scenario';
 import { servedShare } from '../../state/shop/traffic';
 import { EAST_CUT_OFF, kill, traffic } from '../../state/shop.test-support';
 import { replay } from '../../state/shop-runs';
-import { situationOf } from '../../ui/health-situation';
-import { headline } from '../../ui/health-words';
-import { incidentSteps } from '../../ui/incident-steps';
+import { situationOf } from '../../ui/shop/health-situation';
+import { headline } from '../../ui/shop/health-words';
+import { incidentSteps } from '../../ui/shop/incident-steps';
 import { scalingResult } from './rush-words';
 import { growth, shrinkage } from './scaling';
 import { sentenceOf } from './words';

@@ -1,11 +1,11 @@
 /** The commands that add a node to each data centre, and that remove such nodes again. */
 
 import type { Command } from '../../engine/actions';
+import { hasLeft } from '../../engine/members';
 import type { RingNode } from '../../engine/types';
-import { hasLeft } from '../../state/members';
 import { count } from '../../state/text';
 import { freeName } from '../../ui/names';
-import type { ShopSituation } from '../../ui/shop-ring';
+import type { ShopSituation } from '../../ui/shop/shop-ring';
 
 export interface Scaling {
   label: string;

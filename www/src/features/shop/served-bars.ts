@@ -2,7 +2,7 @@
 
 import { html, type TemplateResult } from 'lit';
 import type { HealthReport } from '../../engine/types';
-import { percent } from '../../state/outcomes';
+import { percent } from '../../state/shop/outcomes';
 import { measuredSizes } from '../../state/shop/traffic';
 import { count } from '../../state/text';
 

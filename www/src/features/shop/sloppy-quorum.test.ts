@@ -3,12 +3,12 @@
 import { expect, test } from 'vitest';
 import { Sim } from '../../../pkg/dynamo_playground.js';
 import { Rng } from '../../../shared/rng.ts';
-import { failedChanges } from '../../state/outcomes';
 import { strictQuorumName } from '../../state/quorum-name';
+import { failedChanges } from '../../state/shop/outcomes';
 import { SHOP, withPlacement } from '../../state/shop/scenario';
 import { EAST_CUT_OFF, kill, restart, traffic } from '../../state/shop.test-support';
 import { tabMemory } from '../../state/tab-memory';
-import { reason } from '../../ui/health-words';
+import { reason } from '../../ui/shop/health-words';
 import { neighbourToKill } from './first-kill';
 import { KILL } from './tasks';
 import { openedShop, QUIET_PAGE } from './test-support';

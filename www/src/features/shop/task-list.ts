@@ -1,8 +1,8 @@
 /** Chooses the things to try by what a ring can do, and adapts them where it can do less or more. */
 
 import { count } from '../../state/text';
-import { hasLostDisk, memberCount } from '../../ui/health-words';
-import type { Abilities, ShopSituation } from '../../ui/shop-ring';
+import { hasLostDisk, memberCount } from '../../ui/shop/health-words';
+import type { Abilities, ShopSituation } from '../../ui/shop/shop-ring';
 import { NEVER_RETURNS } from './never-returns';
 import { growth } from './scaling';
 import {

@@ -3,20 +3,20 @@
 import { type Command, emptiedNodes, isCrash, nodesOf } from '../../engine/actions';
 import type { RunAction } from '../../engine/types';
 import { FAULTS } from '../../state/faults';
-import { failedChanges } from '../../state/outcomes';
+import { failedChanges } from '../../state/shop/outcomes';
 import { RUSH } from '../../state/shop/scenario';
+import type { Situation } from '../../state/shop/situation';
 import { isUnderLoad } from '../../state/shop/traffic';
-import type { Situation } from '../../state/situation';
+import { asZones, cutOff, type Zone } from '../../state/shop/zones';
 import { count } from '../../state/text';
-import { asZones, cutOff, type Zone } from '../../state/zones';
 import {
   duringIncident,
   elapsed,
   everyKey,
   hasLostDisk,
   isOverloaded,
-} from '../../ui/health-words';
-import type { PowerCut, ShopRing, ShopSituation } from '../../ui/shop-ring';
+} from '../../ui/shop/health-words';
+import type { PowerCut, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
 import { scalingResult } from './rush-words';
 import { costText, gainText, savedText } from './words';
 

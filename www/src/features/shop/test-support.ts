@@ -5,7 +5,7 @@ import { expect } from 'vitest';
 import { simulatedRing } from '../../shell/simulated-shop';
 import { pausedShop } from '../../state/paused-shop.test-support';
 import type { Config } from '../../state/shop/scenario';
-import type { ShopPage, ShopSituation } from '../../ui/shop-ring';
+import type { ShopPage, ShopSituation } from '../../ui/shop/shop-ring';
 import { ThingsToTry } from './things-to-try';
 
 export const QUIET_PAGE: ShopPage = {

@@ -1,10 +1,10 @@
 /** Leads through the things to try: decides the shop's one sentence and its main button. */
 
+import type { Situation } from '../../state/shop/situation';
 import { isUnderLoad, lastingRush } from '../../state/shop/traffic';
-import type { Situation } from '../../state/situation';
-import type { Offer } from '../../ui/health-panel';
-import { headline, isOverloaded } from '../../ui/health-words';
-import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop-ring';
+import type { Offer } from '../../ui/shop/health-panel';
+import { headline, isOverloaded } from '../../ui/shop/health-words';
+import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
 import { FirstKill } from './first-kill';
 import { NEVER_RETURNS, whileAbsent } from './never-returns';
 import { isMeasured, rushSentence } from './rush-words';

@@ -1,12 +1,12 @@
 /** The shop's sentence and main button while a recovery is slowed, replayed or can be skipped. */
 
 import { plural } from '../../../shared/prose.ts';
-import type { RecoveryScene } from '../../state/recovery';
+import type { RecoveryScene } from '../../state/shop/recovery';
+import type { Situation } from '../../state/shop/situation';
 import { isUnderLoad } from '../../state/shop/traffic';
-import type { Situation } from '../../state/situation';
-import { caption, isOverloaded, reason } from '../../ui/health-words';
 import { groupOf } from '../../ui/node-groups';
-import type { Prompt, ShopPage, ShopRing } from '../../ui/shop-ring';
+import { caption, isOverloaded, reason } from '../../ui/shop/health-words';
+import type { Prompt, ShopPage, ShopRing } from '../../ui/shop/shop-ring';
 import { firstFitting } from './words';
 
 function mechanismOf(situation: Situation, scene?: RecoveryScene): string {

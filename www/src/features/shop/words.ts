@@ -1,14 +1,20 @@
 /** The sentence below the shop's ring while a fault lasts: its cause, and what it costs shoppers. */
 
 import type { HealthReport, Outcomes } from '../../engine/types';
-import { failedChanges, percent, staleReads } from '../../state/outcomes';
 import { strictQuorumName } from '../../state/quorum-name';
+import { failedChanges, percent, staleReads } from '../../state/shop/outcomes';
+import type { Situation } from '../../state/shop/situation';
 import { shoppersOf } from '../../state/shop/traffic';
-import type { Situation } from '../../state/situation';
 import { count } from '../../state/text';
-import { caption, hasLostDisk, isAboutMembership, lostKeys, reason } from '../../ui/health-words';
 import { groupOf } from '../../ui/node-groups';
-import type { ShopSituation } from '../../ui/shop-ring';
+import {
+  caption,
+  hasLostDisk,
+  isAboutMembership,
+  lostKeys,
+  reason,
+} from '../../ui/shop/health-words';
+import type { ShopSituation } from '../../ui/shop/shop-ring';
 import { movedText } from './rush-words';
 
 /** Up to this many failures are counted in the sentence, which a share would hide. */

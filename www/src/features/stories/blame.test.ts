@@ -6,7 +6,7 @@
 import { expect, test } from 'vitest';
 import { Sim } from '../../../pkg/dynamo_playground.js';
 import { Rng } from '../../../shared/rng.ts';
-import { failedRequests, readsWithSiblings, staleReads } from '../../state/outcomes';
+import { failedRequests, readsWithSiblings, staleReads } from '../../state/shop/outcomes';
 import { SHOP } from '../../state/shop/scenario';
 import { EAST_CUT_OFF, HALVES, kill, traffic } from '../../state/shop.test-support';
 import { causeOf, shopAfter, textOf } from './test-support';

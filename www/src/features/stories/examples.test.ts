@@ -3,6 +3,7 @@
 import { expect, test } from 'vitest';
 import { Rng } from '../../../shared/rng.ts';
 import type { Outcomes } from '../../engine/types';
+import type { ExampleKind } from '../../state/shop/stories';
 import {
   EAST_CUT_OFF,
   HALVES,
@@ -11,7 +12,6 @@ import {
   randomSettings,
   traffic,
 } from '../../state/shop.test-support';
-import type { ExampleKind } from '../../state/stories';
 import { Oracle } from './oracle.test-support';
 import { Replayer } from './replayer';
 import type { Story } from './story';

@@ -1,7 +1,7 @@
 /** Finds the story of a count, a key or a request, by replaying as little of the run as it needs. */
 
 import type { Example, KeyTrace, LostWrite, OpView, TracedRequest } from '../../engine/types';
-import type { ExampleKind } from '../../state/stories';
+import type { ExampleKind } from '../../state/shop/stories';
 import { endOf, Facts } from './facts';
 import {
   destroyedWrite,

@@ -1,6 +1,6 @@
 /** Chooses the news that a click on an incident's step of detection or gossip replays. */
 
-import type { Topic } from '../../state/gossip';
+import type { Topic } from '../../state/shop/gossip';
 import { OUTAGES } from './actions';
 import type { Moment } from './story';
 

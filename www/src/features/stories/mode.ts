@@ -3,14 +3,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { isShop } from '../../state/shop/scenario';
-import type { GossipView } from '../../ui/gossip-ring';
-import type { Offer } from '../../ui/health-panel';
-import { situationOf } from '../../ui/health-situation';
 import { markIcon } from '../../ui/marks';
 import type { Overlay } from '../../ui/mode';
 import { partitionText } from '../../ui/node-groups';
 import { withNodeTags } from '../../ui/node-tag';
 import { quorumCards } from '../../ui/ring/quorum-cards';
+import type { GossipView } from '../../ui/shop/gossip-ring';
+import type { Offer } from '../../ui/shop/health-panel';
+import { situationOf } from '../../ui/shop/health-situation';
 import { storyCaption } from '../../ui/story-caption';
 import { comparisonCards } from './comparison-cards';
 import type { Storyteller } from './stories';

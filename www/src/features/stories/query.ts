@@ -1,8 +1,8 @@
 /** Which story the user has asked for. With a moment of a run, it determines the story. */
 
 import type { About } from '../../engine/types';
-import type { Position, Topic } from '../../state/gossip';
-import type { ExampleKind } from '../../state/stories';
+import type { Position, Topic } from '../../state/shop/gossip';
+import type { ExampleKind } from '../../state/shop/stories';
 import type { Hint } from './key-stories';
 
 export type Query =

@@ -6,18 +6,18 @@ import type { About } from '../../engine/types';
 import type { App } from '../../state/app';
 import type { Ending } from '../../state/excursions';
 import { FAULTS } from '../../state/faults';
-import type { Position, Topic } from '../../state/gossip';
 import { isLearn } from '../../state/layout';
 import { scriptUntil } from '../../state/runs';
+import type { Position, Topic } from '../../state/shop/gossip';
 import {
   type ExampleKind,
   type Explanation,
   gossipBookmark,
   type Stories,
-} from '../../state/stories';
-import type { GossipView } from '../../ui/gossip-ring';
-import type { Offer } from '../../ui/health-panel';
+} from '../../state/shop/stories';
 import { reveal } from '../../ui/reveal';
+import type { GossipView } from '../../ui/shop/gossip-ring';
+import type { Offer } from '../../ui/shop/health-panel';
 import { AHEAD_MS, Finder } from './finder';
 import { HistoryView } from './history';
 import type { Hint } from './key-stories';

@@ -5,7 +5,7 @@ import type { TracedRequest } from '../../engine/types';
 import { FAULTS, type FaultKind, isFault, type Phrase } from '../../state/faults';
 import { isShopCart } from '../../state/shop/scenario';
 import { shortened } from '../../state/text';
-import { elapsed } from '../../ui/health-words';
+import { elapsed } from '../../ui/shop/health-words';
 import type { Cause, CauseKind } from './actions';
 import { distinct, type Facts, itemsIn } from './facts';
 import type { Moment } from './story';

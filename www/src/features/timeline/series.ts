@@ -2,11 +2,11 @@
 
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import type { HealthSample, HealthSeries, RequestOutcome, RunAction } from '../../engine/types';
-import { percent, sumOf } from '../../state/outcomes';
 import type { RunView } from '../../state/run-store';
+import { percent, sumOf } from '../../state/shop/outcomes';
 import { hasSentTraffic, lastingRush, servedShare, shoppersOf } from '../../state/shop/traffic';
 import { colourOf } from '../../ui/marks';
-import { markOfOutcome, OUTCOMES } from '../../ui/outcome-marks';
+import { markOfOutcome, OUTCOMES } from '../../ui/shop/outcome-marks';
 import type { TimeWindow } from './lanes';
 
 const WIDTH = 1000;

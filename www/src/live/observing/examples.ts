@@ -1,7 +1,7 @@
 /** Keeps the latest few requests of each outcome, in words: what was read, and what was due. */
 
 import type { JudgedRead } from '../../engine/types';
-import type { ExampleKind } from '../../state/stories';
+import type { ExampleKind } from '../../state/shop/stories';
 import { shortened } from '../../state/text';
 
 export interface LiveExample {

@@ -3,14 +3,14 @@
 import type { Report, ReportQuery } from '../../../shared/observer/protocol';
 import type { GossipListener } from '../../engine/peer/reports';
 import type { GossipEvent, GossipRules } from '../../engine/types';
+import { isSame } from '../../state/same';
 import {
   type Batch,
   type Faults,
   type GossipEntry,
   isNewer,
   NO_HEARTBEAT,
-} from '../../state/gossip';
-import { isSame } from '../../state/same';
+} from '../../state/shop/gossip';
 
 /** A node that restarts greets the others at once, and reports to the page within this time. */
 const RESTART_MS = 1_000;

@@ -11,7 +11,7 @@ import type {
   RingHealth,
 } from '../../engine/types';
 import { CART } from '../../state/content/scenarios';
-import { type Situation, withOwnLosses } from '../../state/situation';
+import { type Situation, withOwnLosses } from '../../state/shop/situation';
 import { isErased, ObservedActions, sidesOf } from './actions';
 import { isCartKey } from './carts';
 import type { Ledger } from './ledger';

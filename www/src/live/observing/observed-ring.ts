@@ -2,7 +2,7 @@
 
 import type { Reports } from '../../engine/peer/reports';
 import type { KeyReport } from '../../engine/types';
-import type { Situation } from '../../state/situation';
+import type { Situation } from '../../state/shop/situation';
 import type { UiState } from '../../state/ui-state';
 import type { Member } from './members';
 import type { Recorder } from './recorder';

@@ -1,8 +1,8 @@
 /** Keeps what the health checks have reported during a live ring's latest recovery. */
 
 import type { NodeWork } from '../../engine/types';
-import { type Flight, type Gain, gainsOf, periodOf } from '../../state/recovery';
-import type { Situation } from '../../state/situation';
+import { type Flight, type Gain, gainsOf, periodOf } from '../../state/shop/recovery';
+import type { Situation } from '../../state/shop/situation';
 import type { Member } from './members';
 
 /** The ring at the start of a recovery, or at one of its checks. */

@@ -6,8 +6,8 @@ import {
   type RecoveryPlayer,
   type RecoveryScene,
   slowdownOf,
-} from '../../state/recovery';
-import type { Situation } from '../../state/situation';
+} from '../../state/shop/recovery';
+import type { Situation } from '../../state/shop/situation';
 import type { LiveHealth } from './health';
 import type { ObservedRing } from './observed-ring';
 import type { RecoveryFrame } from './recovery-recording';

@@ -14,7 +14,7 @@ import {
 import { CommandQueue } from '../../state/guide/queue';
 import type { Destination, Page } from '../../state/place';
 import { isSame } from '../../state/same';
-import type { Stories } from '../../state/stories';
+import type { Stories } from '../../state/shop/stories';
 import type { Visit, Visits } from '../../state/visits';
 import { subjectOfView } from './parameters';
 import { type Start, startOf } from './subjects';

@@ -2,8 +2,8 @@
 
 import { type SVGTemplateResult, svg } from 'lit';
 import { nodeOf, nodesOf } from '../../engine/actions';
-import { deliverable } from '../../state/handoffs';
 import type { RunView } from '../../state/run-store';
+import { deliverable } from '../../state/shop/handoffs';
 import type { UiState } from '../../state/ui-state';
 import { groupOf, sidesOf } from '../node-groups';
 import { type Geometry, innermost, nodeAt, nodeTurn, type Point, polar, pt } from './geometry';

@@ -1,15 +1,15 @@
 /** Chooses the figure in the centre of the shop's ring: the one that matters now. */
 
 import { plural } from '../../../shared/prose.ts';
+import { hasLeft } from '../../engine/members';
 import type { HealthReport, SideOutcomes } from '../../engine/types';
-import { hasLeft } from '../../state/members';
-import { failedChanges, percent, staleReads } from '../../state/outcomes';
 import type { RunView } from '../../state/run-store';
+import { failedChanges, percent, staleReads } from '../../state/shop/outcomes';
 import { type Progress, progressOf, wordsOfWork } from '../../state/shop/progress';
 import { nounOf } from '../../state/shop/scenario';
 import { hasSentTraffic, isUnderLoad, servedShare, shoppersOf } from '../../state/shop/traffic';
 import { count, figure } from '../../state/text';
-import { KEY_STATES } from '../key-states';
+import { KEY_STATES } from '../shop/key-states';
 
 export interface LargeNumber {
   /** The side of a partition that it counts. */

@@ -2,8 +2,8 @@
 
 import { type SVGTemplateResult, svg } from 'lit';
 import type { HealthReport, KeyCounts, KeyMark } from '../../engine/types';
-import { KEY_STATES, MARK_OF_STATE, STATE_MARKS } from '../key-states';
 import { drawMarks } from '../marks';
+import { KEY_STATES, MARK_OF_STATE, STATE_MARKS } from '../shop/key-states';
 import { type Geometry, nodeAt, type Point, polar } from './geometry';
 
 /** Half the width of a mark. */

@@ -3,7 +3,7 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import type { RecoveryWork } from '../../engine/types';
-import type { Flight, Gain, RecoveryScene } from '../../state/recovery';
+import type { Flight, Gain, RecoveryScene } from '../../state/shop/recovery';
 import { drawBadge, drawMark, type Mark } from '../marks';
 import { tintOf } from '../tint';
 import { drawArrow } from './activity';

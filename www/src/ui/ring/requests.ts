@@ -3,7 +3,7 @@
 import { type SVGTemplateResult, svg } from 'lit';
 import type { SampledRequest } from '../../engine/types';
 import { drawBadge } from '../marks';
-import { markOfOutcome } from '../outcome-marks';
+import { markOfOutcome } from '../shop/outcome-marks';
 import { drawArrow } from './activity';
 import { type Curve, type Geometry, nodeAt, nodeTurn, polar } from './geometry';
 import { type Obstacles, route } from './routes';

@@ -2,9 +2,9 @@
 
 import { html, nothing, svg } from 'lit';
 import { guard } from 'lit/directives/guard.js';
+import { hasLeft } from '../../engine/members';
 import type { KeyView } from '../../engine/types';
 import type { App } from '../../state/app';
-import { hasLeft } from '../../state/members';
 import { diamond } from '../glyph-svg';
 import { markKey } from '../mark-key';
 import { onEachRing } from './activity';

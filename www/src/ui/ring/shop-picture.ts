@@ -1,15 +1,15 @@
 /** Decides what the shop's ring shows now. The drawing and its key are both made from the result. */
 
 import type { HealthReport, HintGroup, SampledRequest } from '../../engine/types';
-import type { Flight, RecoveryScene } from '../../state/recovery';
 import type { RunView } from '../../state/run-store';
+import type { Flight, RecoveryScene } from '../../state/shop/recovery';
 import { nounOf } from '../../state/shop/scenario';
 import { isUnderLoad, shoppersOf } from '../../state/shop/traffic';
 import type { Framing } from '../../state/teaching';
 import type { Spotlight } from '../../state/ui-state';
-import { type KeyChoice, stateEntries } from '../key-states';
 import { ENTRIES_MAX, type KeyEntry } from '../mark-key';
 import { MARKS, type Mark } from '../marks';
+import { type KeyChoice, stateEntries } from '../shop/key-states';
 import { drawable, type FollowedRequest, isAffected } from './followed-request';
 import type { Split } from './geometry';
 import {

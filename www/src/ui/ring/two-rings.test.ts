@@ -1,7 +1,7 @@
 import { afterEach, expect, test, vi } from 'vitest';
 import { Rng } from '../../../shared/rng.ts';
 import { pausedShop } from '../../state/paused-shop.test-support';
-import { MERGE_MS } from '../../state/recovery';
+import { MERGE_MS } from '../../state/shop/recovery';
 import { EAST_CUT_OFF, HALVES, kill, randomSettings } from '../../state/shop.test-support';
 import { edgeCurve } from './activity';
 import { FollowedRequest } from './followed-request';

@@ -3,7 +3,7 @@
 import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { Cut } from '../../engine/types';
 import { animationMode } from '../../state/guide/animations';
-import { MERGE_MS } from '../../state/recovery';
+import { MERGE_MS } from '../../state/shop/recovery';
 import { sidesOf } from '../node-groups';
 import { onEachRing } from './activity';
 import { type Geometry, nodeAt, type Point, type Split } from './geometry';

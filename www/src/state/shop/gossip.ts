@@ -1,0 +1,67 @@
+/** What simulated and real rings record for the picture of gossip. Nodes are given by their ids. */
+
+import type { Cut, GossipEvent, GossipRules, Heartbeat } from '../../engine/types';
+
+/** What the picture follows: a node's heartbeat in the present, or the replay of earlier news. */
+export interface Topic {
+  /** The node's name. Without one, the picture chooses. */
+  about?: string;
+  replay?: { kind: 'join' | 'leave' | 'fault'; from_ms: number };
+}
+
+/** One frame of a topic. A simulated ring can make it again. */
+export interface Position {
+  /** When the picture began to follow the topic. */
+  from_ms: number;
+  at_ms: number;
+  phase: string;
+  /** How many nodes have heard the news. */
+  heard: number;
+}
+
+export interface GossipNode {
+  id: number;
+  name: string;
+  zone: string;
+  tint: number;
+  /** On a ring with both transports, the nodes that share a BroadcastChannel have the same. */
+  channel?: number;
+  hasLeft?: boolean;
+  /** Whether it runs a release that records no gossip. */
+  isOlder?: boolean;
+}
+
+/** `unknown` is a real node that does not report, and `left` may also be yet to join. */
+export type Absence = 'crashed' | 'paused' | 'left' | 'unknown';
+
+/** The faults in effect from a time on. */
+export interface Faults {
+  kind: 'faults';
+  at_ms: number;
+  down: Readonly<Record<number, Absence>>;
+  cuts: readonly Cut[];
+}
+
+export type GossipEntry = GossipEvent | Faults;
+
+/** The next entries of a recording. A cause comes before its effect. */
+export interface Batch {
+  entries: GossipEntry[];
+  /** The time up to which the recording is now complete. */
+  to_ms: number;
+  /** Absent until a node has reported them. */
+  rules?: GossipRules;
+  /** Whether a simulated run has reached its time limit. */
+  hasEnded?: boolean;
+}
+
+/** A simulated ring runs up to `to_ms`. A real one returns whatever has been reported. */
+export type Recording = (to_ms: number) => Promise<Batch>;
+
+export const NO_HEARTBEAT: Heartbeat = { incarnation: 0, number: 0 };
+
+export const isNewer = (one: Heartbeat, other: Heartbeat): boolean =>
+  (one.incarnation - other.incarnation || one.number - other.number) > 0;
+
+export const areSameFaults = (one: Faults | undefined, other: Faults): boolean =>
+  JSON.stringify([one?.down, one?.cuts]) === JSON.stringify([other.down, other.cuts]);
