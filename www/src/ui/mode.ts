@@ -14,7 +14,11 @@ export interface Tab {
   body?: Region;
 }
 
-/** What surrounds the stage, in document order. A region that is omitted stays empty. */
+/**
+ * What surrounds the stage, in document order. A region that is omitted stays empty, as in
+ * `{ look: 'calm', header: () => widgets.header({ offersLearn: false }), caption: widgets.sentence }`.
+ * If a part should look different on one screen, give its widget an option instead of asking `isShop`.
+ */
 export interface Screen {
   /** The class of the page's grid, for the mode's stylesheet. */
   look: string;
