@@ -38,13 +38,17 @@ function unnamedRecoveries({ run, recovered }: Reading): string[] {
         answers.some(({ node, at_ms }) => node === name && at_ms >= moved_ms) ||
         (outcome === 'timeout' && started_ms + latency_ms >= moved_ms),
     );
-  return run.names
-    .filter((name) => !recovered.includes(name) && !mayBeWritten(name))
-    .filter((name) => hasGained(run, name, run.at(moved_ms), run.nodes))
-    .flatMap((name) => {
-      const delivery = run.deliveries.find(({ to }) => to === name);
-      return delivery ? `unnamed: ${delivery.kind} at ${name}` : [];
-    });
+  return (
+    run.names
+      .filter((name) => !recovered.includes(name) && !mayBeWritten(name))
+      // A crash can bring back the older version on a node's disk.
+      .filter((name) => run.status(name) !== 'down')
+      .filter((name) => hasGained(run, name, run.at(moved_ms), run.nodes))
+      .flatMap((name) => {
+        const delivery = run.deliveries.find(({ to }) => to === name);
+        return delivery ? `unnamed: ${delivery.kind} at ${name}` : [];
+      })
+  );
 }
 
 /** If a replica lacks a version that another node stores, and no hint can bring it, its repair must be named. */

@@ -88,7 +88,10 @@ export const REQUEST_CLAUSES: Clause[] = [
   heard('<request> succeeded', 'ok'),
   heard('<request> succeeded without <nodes>', 'ok', (write, { run }, names) =>
     list(names).every(
-      (name) => run.replicas().includes(name) && !respondersOf(write).includes(name),
+      (name) =>
+        run.replicas().includes(name) &&
+        // A first coordinator responds to itself, and may die before the write succeeds.
+        (!respondersOf(write).includes(name) || (name !== write.coordinator && run.isAbsent(name))),
     ),
   ),
   heard(

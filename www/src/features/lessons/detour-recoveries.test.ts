@@ -78,6 +78,11 @@ test('anti-entropy is announced for an erased replica, and refills it after its 
   `);
 });
 
+test('a kill does not undo the repair that has just been told', async () => {
+  const [, , text] = await accounts(await playing(8, 5), erase('C'), restart('C'), kill('C'));
+  expect(text).toMatch(/^B, C and A store the newest version of the cart\. C is down/);
+});
+
 test('anti-entropy stands in for the dead holder of a hint, which drops the hint later', async () => {
   const moves = [kill('D'), restart('C'), restart('D')];
   expect(await accounts(await playing(3, 1), ...moves)).toMatchInlineSnapshot(`

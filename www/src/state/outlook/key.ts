@@ -4,7 +4,18 @@ import { ROUNDING_MS } from '../../engine/actions';
 import type { Question } from '../../engine/protocol';
 import type { KeyTrace, TracedChange, TracedRequest } from '../../engine/types';
 import { KeyHistory } from './key-history';
-import { AHEAD_MS, type Engine, type Gap, type Mechanism, type Outlook, type Run } from './outlook';
+import {
+  AHEAD_MS,
+  type Engine,
+  type Gap,
+  type Mechanism,
+  type Outlook,
+  type Recovery,
+  type Run,
+} from './outlook';
+
+/** No event marks when a repaired copy is on disk. A healthy disk takes less than this. */
+const SYNC_MS = 20;
 
 const MECHANISMS: readonly string[] = ['handoff', 'read_repair', 'anti_entropy', 'transfer'];
 
@@ -57,7 +68,6 @@ export async function keyOutlook(
   );
   const moves = movesOf(history, [...versions]).filter(({ at_ms }) => at_ms >= now - ROUNDING_MS);
   const ends = requests.map((request) => endOf(trace, request, requests));
-  const rest_ms = pastWrites(trace, Math.max(now, ...ends, ...moves.map(({ at_ms }) => at_ms)));
   const name = (node: number): string => run.nodeName(node);
   const recoveries = moves
     .filter(
@@ -69,6 +79,8 @@ export async function keyOutlook(
       from: peer === null ? undefined : name(peer),
       at_ms,
     }));
+  const changed_ms = Math.max(now, ...ends, ...moves.map(({ at_ms }) => at_ms));
+  const rest_ms = pastWrites(trace, Math.max(changed_ms, durableAt(trace, recoveries)));
   const spentHints = moves.flatMap(({ node, hint_for, reason, versions }) =>
     hint_for !== null && reason === 'handoff' && versions.length === 0
       ? { holder: name(node), owner: name(hint_for) }
@@ -77,6 +89,13 @@ export async function keyOutlook(
   const gaps = gapsOf(history, [...versions], rest_ms, name);
   const { settings } = run;
   return { from_ms: now, rest_ms, recoveries, spentHints, gaps, settings, trace, moves };
+}
+
+/** Returns when the repairs are on disk, so that a kill at rest cannot undo one, or else when the next request begins. */
+function durableAt({ requests, to_ms }: KeyTrace, recoveries: readonly Recovery[]): number {
+  const last_ms = Math.max(...recoveries.map(({ at_ms }) => at_ms));
+  const next = requests.find(({ started_ms }) => started_ms > last_ms);
+  return Math.min(last_ms + SYNC_MS, to_ms, (next?.started_ms ?? Infinity) - 2 * ROUNDING_MS);
 }
 
 /** A read's late responses change nothing, so it does not wait for them once another write has begun. */
