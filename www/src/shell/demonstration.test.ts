@@ -15,6 +15,8 @@ import { SHOP } from '../state/shop/scenario';
 import { kill } from '../state/shop.test-support';
 import { openShop, replay } from '../state/shop-runs';
 import { type QuestionId, toDemonstration } from '../state/teaching';
+import { FollowedRequest } from '../ui/ring/followed-request';
+import { shopPicture } from '../ui/ring/shop-picture';
 import { openTab } from './navigation/tab.test-support';
 import { simulatedGossip } from './simulated-gossip';
 import { simulatedRing, simulatedShop } from './simulated-shop';
@@ -128,6 +130,23 @@ test('the picture of detection shows what its sentence counts, and a timeout', a
   await gossip.clicker().next();
   await press('Next question');
   expect(state()).toBe('recovery asked 38 EF');
+});
+
+test('the ring hides the hints until their question is answered, and then names the data centres', async () => {
+  const { app, run, press, state } = await opened('recovery');
+  const picture = () =>
+    shopPicture(run, run.snap.health, {
+      ...{ spotlight: null, hasCards: false, hasDots: false, isBrief: false, isCompared: false },
+      ...{ follower: new FollowedRequest(), speed: 1, framing: slideOf(app).framing },
+    });
+  expect(run.snap.health.hints).not.toEqual([]);
+  expect(picture().hints).toEqual([]);
+  await press('Restart E and F', 'Skip to the end');
+  expect(state()).toMatch(/^recovery answered/);
+  const counted = picture().key.filter(({ count }) => count !== undefined);
+  expect(counted.map(({ marks }) => marks)).toEqual([['hint']]);
+  await press('Next question');
+  expect(picture().key.map(({ text }) => text)).toContain('are the data centres');
 });
 
 test('the last answer has an ancestor, a version from a replica on each side, and their merge', async () => {

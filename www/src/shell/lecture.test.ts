@@ -96,6 +96,21 @@ test('presenting one of its earlier lessons by itself does not move the lectureâ
   expect([screenOf(app), app.ui.teaching.isShortLecture]).toEqual(['2.2 over', true]);
 });
 
+test('one that was left at its summary resumes there, and Page Up leads to the last step', async () => {
+  const { app, go } = await present('Present a lecture');
+  await resumeLecture(app, { lesson: 8, step: 6 });
+  for (let i = 0; i < 10 && screenOf(app) !== 'summary'; i++) await clickOn(app);
+  bookmarkLecture(app);
+  app.guide.present(false);
+  await go(toLesson(1));
+  const entry = teachingOf(app.ui).entries.find(({ name }) => name === 'Present a lecture');
+  expect(entry?.status).toBe('left at the summary');
+  await resumeLecture(app, lectureBookmark(app.ui));
+  expect(screenOf(app)).toBe('summary');
+  await clickBack(app);
+  expect(screenOf(app)).toBe('8.6 over');
+});
+
 test('in a class, Page Up asks no question again', async () => {
   const { app, go } = await openTab();
   await go({ ...toLesson(2), step: 1, isPresented: true });

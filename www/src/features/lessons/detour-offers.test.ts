@@ -99,6 +99,14 @@ test.each([
   expect([ring.cuts, actions.filter(({ to_ms }) => to_ms === undefined)]).toEqual([[], []]);
 });
 
+test('an isolation that outlasts the lesson’s heal stays in the title until it is undone', async () => {
+  const app = await playing(5, 6);
+  await app.act(isolate('A'));
+  expect([app.run.snap.ring.cuts.length, app.title()]).toEqual([1, 'What if A is cut off?']);
+  await app.press('Reconnect A');
+  expect(app.title()).toBe('What if A is reconnected?');
+});
+
 test.each(LESSONS.map(({ number }) => number))(
   'in lesson %i, a detour with a key can write, and can undo the lesson’s faults too',
   async (number) => {
