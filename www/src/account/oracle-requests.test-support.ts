@@ -164,7 +164,7 @@ export const REQUEST_CLAUSES: Clause[] = [
     'It had (two|\\d+) coordinators, which made \\1 concurrent versions',
     ({ run, it }, count) => new Set(it.map(run.idOf)).size === (Number(count) || 2),
   ),
-  clause('<node> coordinated it in place of <node>', ({ run }, coordinator, first) => {
+  clause('<node> was the coordinator in place of <node>', ({ run }, coordinator, first) => {
     return run.request?.coordinator === coordinator && run.replicas()[0] === first;
   }),
   clause('<node> went down before its copy was on its disk', ({ run, it }, name) => {

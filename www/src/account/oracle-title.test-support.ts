@@ -13,7 +13,7 @@ export interface Move {
 
 const NAMES = String.raw`(?:[A-Z]\w*(?:, | and ))*[A-Z]\w*`;
 const PHRASE = new RegExp(
-  String.raw`^(?:(${NAMES}) )?((?:is|are) (?:down|cut off|slow|reconnected|fast again)|loses? (?:its disk|their disks)|returns?|leaves? the ring|the network (?:splits|heals)|(?:one|a) (?:partition heals|fault of the network ends)|you (?:read|write|delete) \S+)(?:, | and |$)`,
+  String.raw`^(?:(${NAMES}) )?((?:is|are) (?:down|cut off|slow|reconnected|fast again)|loses? (?:its disk|their disks)|returns?(?: with (?:an empty disk|empty disks))?|leaves? the ring|the network (?:splits|heals)|(?:one|a) (?:partition heals|fault of the network ends)|you (?:read|write|delete) \S+)(?:, | and |$)`,
 );
 
 const isSlow = (run: Witness, node: string): boolean =>
@@ -27,6 +27,7 @@ function isTrue(run: Witness, moves: readonly Move[], node: string, phrase: stri
   const isSplit = run.ring.cuts.length > 0;
   const verdicts: [RegExp, () => boolean][] = [
     [/down/, () => (isDown || run.status(node) === 'removed') && made('kill')],
+    [/empty/, () => !isDown && run.suffered(node, 'erase') && made('restart', 'heal')],
     [/disk/, () => made('erase')],
     [/cut off/, () => run.isIsolated(node) && made('cut', 'split')],
     [/slow/, () => isSlow(run, node) && made('slow')],

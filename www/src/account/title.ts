@@ -1,5 +1,6 @@
 /** The question that a what-if asks. It names only what holds in the run. */
 
+import { emptiedNodes, ROUNDING_MS } from '../engine/actions';
 import { nodeHitBy } from '../engine/members';
 import type { RunAction } from '../engine/types';
 import { type Change, changesOf, lastsAt } from '../state/changes';
@@ -14,6 +15,7 @@ import { shortened } from '../state/text';
 const CLAUSES_MAX = 3;
 
 const RETURNS: Phrase = ['returns', 'return'];
+const RETURNS_EMPTY: Phrase = ['returns with an empty disk', 'return with empty disks'];
 
 /** What is said of a node while a fault lasts, and once the visitor has ended it. */
 const VERBS: Partial<Record<FaultKind, [fault: Phrase, repair: Phrase]>> = {
@@ -73,17 +75,23 @@ function holding(changes: readonly Change[], now: number, nodeOf: (it: RunAction
   });
 }
 
-/** Describes changes in clauses such as "A and B are down". `isPartitioned` holds after them. */
+/**
+ * Describes changes in clauses such as "A and B are down". `isPartitioned` holds after them, and
+ * the `emptied` nodes have lost their disks in their latest outage.
+ */
 export function clausesOf(
   changes: readonly Change[],
   ringSize: number,
   isPartitioned: boolean,
+  emptied: readonly string[] = [],
 ): string[] {
   const nodeOf = (action: RunAction): string => nodeHitBy(action, ringSize);
+  const phraseOf = (it: Change): Phrase =>
+    verbOf(it) === RETURNS && emptied.includes(nodeOf(it.action)) ? RETURNS_EMPTY : verbOf(it);
   const clauses = changes.map((change) => {
     if (!nodeOf(change.action)) return networkClause(change, isPartitioned);
-    const [one, many = one] = verbOf(change);
-    const alike = changes.filter((other) => verbOf(other)[0] === one);
+    const [one, many = one] = phraseOf(change);
+    const alike = changes.filter((other) => phraseOf(other)[0] === one);
     return withVerb([...new Set(alike.flatMap(({ action }) => nodeOf(action) || []))], one, many);
   });
   return [...new Set(clauses)];
@@ -95,7 +103,8 @@ export function whatIfTitle({ snap }: Run, moves: readonly ScriptEntry[]): strin
   const { actions, now, ring } = snap;
   const nodeOf = (action: RunAction): string => nodeHitBy(action, ring.nodes.length);
   const named = holding(changesOf(actions, moves), now, nodeOf);
-  const distinct = clausesOf(named, ring.nodes.length, ring.cuts.length > 0);
+  const emptied = emptiedNodes(actions.filter(({ from_ms }) => from_ms <= now + ROUNDING_MS));
+  const distinct = clausesOf(named, ring.nodes.length, ring.cuts.length > 0, emptied);
   if (distinct.length > CLAUSES_MAX) return `What if you make these ${named.length} changes?`;
   if (distinct.length > 0) return `What if ${listOf(distinct)}?`;
   const request = moves.findLast(isRequest);

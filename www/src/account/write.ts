@@ -111,7 +111,7 @@ function substitution(facts: Facts, view: KeyView, write: OpView): string {
   const [first] = replicasOf(facts, view);
   if (!first || !coordinator || [via, first].includes(coordinator)) return '';
   return faultDuring(facts, write, first)
-    ? `${coordinator} coordinated it in place of ${first}.`
+    ? `${coordinator} was the coordinator in place of ${first}.`
     : '';
 }
 

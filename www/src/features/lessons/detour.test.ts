@@ -58,7 +58,7 @@ test('after the coordinator dies in mid-write, a read finds the write, and the s
 test('a coordinator that dies before it sends anything is replaced, and is no part of the quorum', async () => {
   const { act, run } = await playing(1, 3, 1005.8);
   expect(await act(kill('A'))).toBe(
-    'Ann’s write succeeded without A. B and C store it, and D keeps a hint until A returns. A went down before its copy was on its disk. B coordinated it in place of A.',
+    'Ann’s write succeeded without A. B and C store it, and D keeps a hint until A returns. A went down before its copy was on its disk. B was the coordinator in place of A.',
   );
   expect(run.snap.ops[0].answers[0].node).toBe('A');
   expect(quorumOf(run, run.snap.ops[0]).replies.map(({ name }) => name)).toEqual(['B', 'C']);
@@ -81,6 +81,25 @@ test('a restart shows the hint return, and none of the lesson’s later entries 
   );
   expect(title()).toBe('What if A and C are down and B loses its disk?');
   expect(run.snap.ops.map(({ id }) => id)).toEqual(['g1', 'ann-milk']);
+});
+
+test.each([[[]], [[kill('C')]]])(
+  'the title of an erased node’s restart names the loss, after %j',
+  async (earlier) => {
+    const { act, press, title } = await playing(8, 5);
+    for (const command of earlier) await act(command);
+    await act({ crash: { node: 'C', disk: 'lose' } });
+    await press('Restart C');
+    expect(title()).toBe('What if C returns with an empty disk?');
+    await act(kill('C'));
+    await press('Restart C');
+    expect(title()).toBe('What if C returns?');
+  },
+);
+
+test('a coordinator that read repair updates is not named as the source', async () => {
+  const { act } = await playing(12, 5);
+  expect(await act(isolate('F'))).toContain('Read repair updated A and B after');
 });
 
 test('the owner of a stranded hint can be restarted too', async () => {
