@@ -35,7 +35,8 @@ export function newsTexts(facts: Facts, change: MembershipChange): [string, stri
   const share = shareText(audience.length - uninformed.length, audience.length, 'knows', 'know');
   const known = `${share} that ${node} has ${kind === 'join' ? 'joined' : 'left'}.`;
   if (uninformed.length > 0) return [known, obstacleText(facts, change, uninformed)];
-  const took = duration(Math.max(at_ms, ...learnings.map((one) => one.at_ms)) - at_ms);
+  const ofOthers = learnings.filter((one) => nameOf(facts, one.node) !== node);
+  const took = duration(Math.max(at_ms, ...ofOthers.map((one) => one.at_ms)) - at_ms);
   const origin = learnings.find(({ by }) => by === 'command')?.node ?? -1;
   const told = new Set(learnings.flatMap((one) => (one.from === origin ? one.node : []))).size;
   const isRelayed = told > 0 && !isReachable(facts, nameOf(facts, origin));

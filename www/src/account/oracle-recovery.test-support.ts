@@ -41,7 +41,9 @@ function isRecovery(reading: Reading, ...[mechanism, verb, to, from, time]: stri
     const last_ms = Math.max(...own.map(({ at_ms }) => at_ms));
     // A node that has been down all the time has sent at most what was in flight.
     const wasUp = (name: string): boolean =>
-      [run.at(moved_ms - 1000), run.at(moved_ms)].some((it) => it[name]?.state !== 'crashed');
+      [run.at(moved_ms - 1000), run.at(moved_ms + 1e-4)].some(
+        (it) => it[name]?.state !== 'crashed',
+      );
     return (
       senders.every(wasUp) &&
       same(

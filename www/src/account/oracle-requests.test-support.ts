@@ -48,7 +48,8 @@ function isReason(request: OpView, { run }: Reading, reason: string): boolean {
   const stem = (text: string) => text.replace(/ (is|was|appears?|appeared) |…$|\.$/g, ' ').trim();
   const down = /node (\w+) is down/.exec(reason)?.[1];
   return (
-    stem(request.error ?? '').startsWith(stem(reason)) && (!down || run.status(down) === 'down')
+    stem(request.error ?? '').startsWith(stem(reason)) &&
+    (!down || ['down', 'removed'].includes(run.status(down)))
   );
 }
 

@@ -1,5 +1,6 @@
 /** The sentences about a picture without a key: news, suspicions, and counts of keys. */
 
+import type { Learning } from '../engine/types';
 import {
   areAbsent,
   type Clause,
@@ -40,9 +41,12 @@ function isLastHeard({ run, news }: Reading, time: string): boolean {
   const [before, after] = windowOf(news.at_ms, time).map((ms) => run.at(ms)) as [Nodes, Nodes];
   const isUnaware = (name: string): boolean =>
     after[name]?.state === 'up' && !news.knows(after, name);
+  // A node that never knew of a join hears of the removal without a change of its members.
+  const isLearnedThen = ({ at_ms }: Learning): boolean => isAt(at_ms, news.at_ms, time);
   return (
     !run.runningBut(news.node).some(isUnaware) &&
-    run.names.some((name) => news.knows(after, name) && !news.knows(before, name))
+    (run.names.some((name) => news.knows(after, name) && !news.knows(before, name)) ||
+      run.learnings(news.node).some((one) => one.kind === 'leave' && isLearnedThen(one)))
   );
 }
 

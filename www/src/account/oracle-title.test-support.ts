@@ -49,7 +49,7 @@ function dueWords(run: Witness, { kind, node, at_ms }: Move): RegExp | undefined
   const lasts = run.actions.some(
     (one) =>
       one.kind === (kind === 'split' ? 'cut' : kind) &&
-      (!node || one.nodes.includes(node)) &&
+      (!node || one.nodes.join() === node) &&
       Math.abs(one.from_ms - at_ms) < 1e-6 &&
       one.to_ms === undefined,
   );

@@ -193,8 +193,9 @@ export class Witness {
     const sim = new Sim(this.whatIf.scenario);
     try {
       sim.monitorHealth();
-      sim.seek(this.whatIf.now_ms);
-      return sim.learnings(this.index(about));
+      const { now_ms } = this.whatIf;
+      sim.seek(now_ms + STRIDE_MS);
+      return sim.learnings(this.index(about)).filter(({ at_ms }) => at_ms <= now_ms);
     } finally {
       sim.free();
     }

@@ -1,6 +1,5 @@
 /** Names the repair that is still to come, and what it waits for. */
 
-import { plural } from '../../shared/prose.ts';
 import { hasLeft, isolatedNodes } from '../engine/members';
 import type { KeyView } from '../engine/types';
 import { listOf, withVerb } from '../state/name-lists';
@@ -8,6 +7,10 @@ import type { Gap, Outlook } from '../state/outlook/outlook';
 import type { Facts } from './facts';
 import { areSeparated, isReachable, replicasOf } from './reach';
 import { isEmptied } from './recovery';
+
+const replicasIn = (gaps: readonly Gap[]): string[] => [
+  ...new Set(gaps.map(({ replica }) => replica)),
+];
 
 /** Whether a partition keeps a replica from all its sources, even once these nodes have returned. */
 function staysSeparated(facts: Facts, gap: Gap, returning: readonly string[]): boolean {
@@ -26,7 +29,7 @@ function staysSeparated(facts: Facts, gap: Gap, returning: readonly string[]): b
 /** Returns when a repair of these replicas can come, such as "C returns", or '' if nothing holds it up. */
 function conditionOf(facts: Facts, gaps: readonly Gap[]): string {
   const isAbsent = (name: string): boolean => !isReachable(facts, name);
-  const replicas = gaps.map(({ replica }) => replica).filter(isAbsent);
+  const replicas = replicasIn(gaps).filter(isAbsent);
   const unserved = gaps.map((gap) => gap.sources).filter((names) => names.every(isAbsent));
   const [sources = []] = unserved;
   const isOneChoice = replicas.length === 0 && unserved.every((it) => it.join() === sources.join());
@@ -51,7 +54,7 @@ export function repairToCome(facts: Facts, { gaps, settings }: Outlook): string[
       !hasLeft(facts.snap.ring, replica),
   );
   if (open.length === 0) return [];
-  const replicas = listOf(open.map(({ replica }) => replica));
+  const replicas = listOf(replicasIn(open));
   if (settings.anti_entropy) {
     const condition = conditionOf(facts, open);
     if (!condition) return [`Anti-entropy has not reached ${replicas} yet.`];
@@ -59,14 +62,14 @@ export function repairToCome(facts: Facts, { gaps, settings }: Outlook): string[
     const what = `Anti-entropy can ${verb} ${replicas}`;
     return [`${what} once ${condition}.`, `${what} later.`];
   }
-  const waits = `${replicas} ${plural(open.length, 'waits', 'wait')}`;
+  const waits = withVerb(replicasIn(open), 'waits', 'wait');
   return settings.read_repair
     ? [`Anti-entropy is off, so ${waits} for read repair.`, `${waits} for read repair.`]
     : [`Anti-entropy and read repair are off, so ${waits} for a write.`, `${waits} for a write.`];
 }
 
 /** Names the transfer to the nodes that take a removed node's place, if it has not reached them. */
-export function transferToCome(facts: Facts, view: KeyView, { gaps }: Outlook): string {
+export function transferToCome(facts: Facts, view: KeyView, { gaps, settings }: Outlook): string {
   const { ring, actions } = facts.snap;
   const hasValue = view.alive.some(({ deleted }) => !deleted);
   if (!hasValue || actions.every(({ kind }) => kind !== 'leave')) return '';
@@ -76,5 +79,11 @@ export function transferToCome(facts: Facts, view: KeyView, { gaps }: Outlook): 
   const receivers = replicasOf(facts, view).filter(
     (name) => !stores.includes(name) && gaps.every(({ replica }) => replica !== name),
   );
-  return receivers.length > 0 ? `The transfer has not reached ${listOf(receivers)} yet.` : '';
+  if (receivers.length === 0) return '';
+  const isSenderEmpty = actions.some(
+    ({ kind, nodes: [node = ''] }) => kind === 'leave' && isEmptied(facts, node),
+  );
+  if (settings.anti_entropy || !isSenderEmpty)
+    return `The transfer has not reached ${listOf(receivers)} yet.`;
+  return `${withVerb(receivers, 'waits', 'wait')} for ${settings.read_repair ? 'read repair' : 'a write'}.`;
 }

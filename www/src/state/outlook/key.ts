@@ -176,18 +176,20 @@ function gapsOf(
     const isCollected =
       stored.length === 0 &&
       own.every((copy) => copy.versions.every((one) => versions[one]?.value === null));
-    const missing = followed
-      .filter((version) => !history.has(stored, version))
+    const lacked = followed.filter((version) => !history.has(stored, version));
+    const missing = lacked
+      .filter((old) =>
+        lacked.every(
+          (one) => one === old || !history.has([one], old) || !history.copiesOf(one, at_ms)[0],
+        ),
+      )
       .map((version) => history.copiesOf(version, at_ms))
       .filter((copies) => copies.length > 0);
-    if (missing.length === 0 || (isCollected && own.length > 0)) return [];
-    // The hints for one sibling do not bring another.
-    const unhinted = missing.filter((copies) => copies.every((one) => one.hint_for !== replica));
-    const stores = unhinted.flat().filter(({ hint_for }) => hint_for === null);
-    const copies = stores.length > 0 ? stores : missing.flat();
-    const holders = (owner: number | null): string[] => [
-      ...new Set(copies.flatMap(({ node, hint_for }) => (hint_for === owner ? name(node) : []))),
-    ];
-    return { replica: name(replica), sources: holders(null), hinted: holders(replica) };
+    if (isCollected && own.length > 0) return [];
+    return missing.map((copies) => {
+      const holders = (owner: number | null): string[] =>
+        copies.flatMap(({ node, hint_for }) => (hint_for === owner ? name(node) : []));
+      return { replica: name(replica), sources: holders(null), hinted: holders(replica) };
+    });
   });
 }

@@ -24,7 +24,7 @@ import {
 /** The log keeps only its latest events, so the look reads it in strides. */
 const STRIDE_MS = 5000;
 const BUSY_STRIDE_MS = 400;
-const MARKS_MAX = 2000;
+const MARKS_MAX = 4000;
 /** Each key's replicas take a query. */
 const KEYS_MAX = 1000;
 
@@ -94,7 +94,16 @@ export async function ringOutlook(
     const [from, to] = kind === 'mended' ? [peer, node] : [node, peer];
     return mechanism ? { mechanism, from: name(from), to: name(to), at_ms } : [];
   });
-  const change = action && changeOf(action, ofChange, state);
+  // A member ignores the removal of a node whose join it has not heard of.
+  const join = run.scheduled.findLast(
+    ({ kind, nodes, from_ms }) =>
+      kind === 'join' && nodes[0] === action?.nodes[0] && from_ms <= now,
+  );
+  const isIgnored = action?.kind === 'leave' && ofChange.every(({ kind }) => kind !== 'leave');
+  const isJoining =
+    isIgnored && ofChange.some(({ at_ms, kind }) => kind === 'join' && at_ms > action.from_ms);
+  const shown = (isJoining && join) || action;
+  const change = shown && changeOf(shown, ofChange, state);
   // With keys, a complete change gives way to the fault. In an empty ring, it is all there is to see.
   const fresh_ms = stored.length > 0 ? now : since_ms;
   const running = Object.values(state.nodes).filter((one) => one.state === 'up');
