@@ -51,6 +51,17 @@ test('it leads from the outline to the summary, and Page Up passes the same scre
 });
 
 test.each([
+  ['Page Down', clickOn, 4, 2, '4.3 over'],
+  ['Page Up', clickBack, 8, 6, '8.5 asked'],
+])('quick presses of %s show no step that it leaves out', async (_, press, lesson, step, edge) => {
+  const { app, go } = await openTab();
+  await go({ ...toLesson(lesson), step: step - 1, isPresented: true, isShortLecture: true });
+  // The presses wait behind another command, as they do on a slow machine.
+  await Promise.all([app.guide.again(), press(app), press(app), press(app)]);
+  expect(screenOf(app)).toBe(edge);
+});
+
+test.each([
   [1, 11, '2.1 over'],
   [2, 8, '3.1 asked'],
   [6, 11, '8.5 asked'],
