@@ -1,13 +1,15 @@
 /** The choices of all built-in questions: they give no answer away, and stored votes still fit them. */
 
 import { readFileSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
+import { mergeProgress, readProgress } from '../../shared/practice/progress';
 import { type Poll, Polls } from '../features/classroom/polls';
+import { loadProgress, storeProgress } from '../features/practice/storage';
 import { QUESTIONS } from '../features/shop/questions';
 import { withAsk } from '../state/content/format';
 import { LESSONS } from '../state/content/lessons';
 import type { ScenarioJson } from '../state/content/scenarios';
-import { questionsOf } from '../state/guide/progress';
+import { lessonToContinue, progressOf, questionsOf } from '../state/guide/progress';
 import { type Ballot, QUESTION_IDS } from '../state/teaching';
 
 interface Question extends Ballot {
@@ -124,6 +126,13 @@ test('a lone hedged choice is right at most half the time', () => {
   expect(verdicts.filter(Boolean).length).toBeLessThanOrEqual(verdicts.length / 2);
 });
 
+test('the right choice is never the only one without an absolute word', () => {
+  const ABSOLUTE = /\b(every|always|never)\b/i;
+  const standsOut = ({ choices, correct }: Question) =>
+    choices.length > 2 && choices.every((text, at) => ABSOLUTE.test(text) === (at !== correct));
+  expect(ALL.filter(standsOut).map(nameOf)).toEqual([]);
+});
+
 test('choices that are numbers ascend', () => {
   const WORDS = ['none', 'one', 'two', 'three'];
   const numberIn = (text: string): number => {
@@ -163,6 +172,31 @@ describe('what release 0.11.0 stored', () => {
     };
     // This step asks another question now.
     expect(STORED.filter(isLost).map(nameOf)).toEqual(['Read repair and Merkle trees, step 9']);
+  });
+
+  test('a progress file is imported whole, with its marks and its place', () => {
+    const items = new Map<string, string>();
+    vi.stubGlobal('localStorage', {
+      getItem: (key: string) => items.get(key) ?? null,
+      setItem: items.set.bind(items),
+      removeItem: items.delete.bind(items),
+    });
+    // The page of that release saved it. Never regenerate it.
+    const file = read('tests/fixtures/released/browser/progress-0826de5.json');
+    storeProgress(mergeProgress(loadProgress(), readProgress(Buffer.from(file))));
+    const imported = loadProgress();
+    expect(JSON.parse(file)).toEqual({ ...imported, format: expect.any(String), version: 1 });
+
+    const marks = LESSONS.flatMap((lesson) =>
+      questionsOf(lesson, imported.answers ?? {})
+        .filter(({ result }) => result !== 'unanswered')
+        .map(({ step, result }) => `${lesson.number}.${step} ${result}`),
+    );
+    expect(marks.join(', ')).toBe(
+      '1.12 correct, 2.2 missed, 2.8 correct, 2.9 correct, 3.1 correct, 3.7 missed, 8.9 missed',
+    );
+    const next = lessonToContinue(LESSONS, imported.lessons);
+    expect([next?.number, next && progressOf(next, imported.lessons).step]).toEqual([3, 2]);
   });
 
   test('a learner keeps the mark of every question', () => {

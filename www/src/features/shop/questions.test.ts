@@ -70,7 +70,7 @@ test('detection counts the timeouts within four seconds of F’s kill', () => {
 
 test.each([
   [4, 3, 2, 1, 'From fallback nodes'],
-  [3, 4, 2, 4, 'By read repair'],
+  [3, 4, 2, 4, 'From read repair'],
   [2, 3, 4, 1, 'By comparing Merkle trees'],
   [4, 4, 2, 1, 'None'],
   [4, 3, 2, 5, 'None'],

@@ -189,7 +189,7 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
   },
   recovery: {
     text: 'When E and F restart, how do they get most of the writes that they missed?',
-    choices: ['By read repair', 'From fallback nodes', 'By comparing Merkle trees'],
+    choices: ['From read repair', 'From fallback nodes', 'By comparing Merkle trees'],
     label: 'Restart E and F',
     framing: { before: 'no-hints', after: 'handoff' },
     commands: restart.commands(['E', 'F']),
