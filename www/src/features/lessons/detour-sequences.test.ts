@@ -22,9 +22,6 @@ const [FIRST = 0, END = 0] = (process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..
   .split('..')
   .map(Number);
 
-/** A known fault: after a rewind and two more moves, the look ahead dates the news wrongly. */
-const STALE_LEARNINGS = 1162;
-
 type App = Awaited<ReturnType<typeof openLesson>>;
 
 const STEPS = LESSONS.flatMap(({ number, scenario }) =>
@@ -201,8 +198,7 @@ test.each(Array.from({ length: END - FIRST }, (_, i) => FIRST + i))(
   'sequence %i gets a true title and a true account after each move, and none too early',
   async (seed) => {
     const flaws = await flawsOfSequence(seed);
-    if (seed === STALE_LEARNINGS) expect(flaws.at(-1)).toMatch(/^false: The last heard it/);
-    else expect(flaws, flaws.join('\n')).toEqual([]);
+    expect(flaws, flaws.join('\n')).toEqual([]);
   },
   600_000,
 );
