@@ -12,6 +12,7 @@ import { readAccount } from './read';
 import { recoveryTexts, spentHintsText } from './recovery';
 import { repairToCome, transferToCome } from './repair';
 import { ringAccount } from './ring';
+import { roleText } from './role';
 import { essential, joined, type Sentences } from './sentences';
 import { writeAccount } from './write';
 
@@ -32,6 +33,7 @@ export function sentencesOf(facts: Facts): Sentences {
       essential(repairToCome(facts, outlook)),
       essential(transferToCome(facts, view, outlook)),
       spentHintsText(outlook),
+      facts.request ? roleText(facts, view, facts.request, required.join(' ')) : '',
       ...others,
     ],
   };

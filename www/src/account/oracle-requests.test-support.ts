@@ -1,7 +1,14 @@
 /** The sentences about what a client has heard, and what it should do. */
 
 import type { OpView } from '../engine/types';
-import { areAbsent, type Clause, clause, list, type Reading } from './oracle-clause.test-support';
+import {
+  areAbsent,
+  type Clause,
+  clause,
+  isAt,
+  list,
+  type Reading,
+} from './oracle-clause.test-support';
 import { descends, INSTANT_MS, same, type Witness } from './oracle-witness.test-support';
 
 const NOUNS = { put: 'write', get: 'read', delete: 'delete' };
@@ -165,6 +172,15 @@ export const REQUEST_CLAUSES: Clause[] = [
     'It had (two|\\d+) coordinators, which made \\1 concurrent versions',
     ({ run, it }, count) => new Set(it.map(run.idOf)).size === (Number(count) || 2),
   ),
+  clause('With <node> slow, <request> took <time>', ({ run }, name, subject, time) => {
+    const { request } = run;
+    return (
+      request !== undefined &&
+      isNamed(request, subject) &&
+      run.suffered(name, 'slow', 0) &&
+      isAt(endOf(request), request.started_ms, time)
+    );
+  }),
   clause('<node> was the coordinator in place of <node>', ({ run }, coordinator, first) => {
     return run.request?.coordinator === coordinator && run.replicas()[0] === first;
   }),

@@ -158,3 +158,17 @@ test('the oracle rejects an account that is told before the handoff', async () =
     expect.stringMatching(/^too early: later C stores/),
   );
 });
+
+test('an account does not repeat the recovery of the previous move', async () => {
+  const lesson = await playing(3, 1);
+  const texts = await accounts(lesson, kill('D'), restart('C'), restart('D'), kill('F'));
+  expect(texts[2]).toContain('Hinted handoff has ended');
+  expect(texts[3]).not.toContain('handoff');
+});
+
+test('a slow coordinator is named with the time of its write, and so is a node without a part', async () => {
+  const slow = { slow: { node: 'A', factor: 20 } };
+  const [slowed, killed] = await accounts(await playing(2, 2), slow, kill('F'));
+  expect(slowed).toMatch(/With A slow, Ann’s write took \d+ ms\.$/);
+  expect(killed).toContain('F is not a replica of the cart.');
+});

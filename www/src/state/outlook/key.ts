@@ -69,7 +69,9 @@ export async function keyOutlook(
   const moves = movesOf(history, [...versions]).filter(({ at_ms }) => at_ms >= now - ROUNDING_MS);
   const ends = requests.map((request) => endOf(trace, request, requests));
   const name = (node: number): string => run.nodeName(node);
-  const recoveries = moves
+  // What happened at the instant of the move belongs to the previous account.
+  const fresh = moves.filter(({ at_ms }) => at_ms > now);
+  const recoveries = fresh
     .filter(
       ({ isGain, hint_for, reason }) => isGain && hint_for === null && MECHANISMS.includes(reason),
     )
@@ -81,7 +83,7 @@ export async function keyOutlook(
     }));
   const changed_ms = Math.max(now, ...ends, ...moves.map(({ at_ms }) => at_ms));
   const rest_ms = pastWrites(trace, Math.max(changed_ms, durableAt(trace, recoveries)));
-  const spentHints = moves.flatMap(({ node, hint_for, reason, versions }) =>
+  const spentHints = fresh.flatMap(({ node, hint_for, reason, versions }) =>
     hint_for !== null && reason === 'handoff' && versions.length === 0
       ? { holder: name(node), owner: name(hint_for) }
       : [],

@@ -1,0 +1,28 @@
+/** Says what the visitor's node has meant for a request, if the account of the request does not. */
+
+import type { KeyView, OpView } from '../engine/types';
+import { duration } from '../state/text';
+import type { Facts } from './facts';
+import { keyText } from './key';
+import { requestText } from './outcome';
+import { replicasOf } from './reach';
+
+/** `told` is what the account says in any case. */
+export function roleText(facts: Facts, view: KeyView, request: OpView, told: string): string {
+  const { node, snap } = facts;
+  if (!node) return '';
+  const { via, coordinator, answers, started_ms, latency_ms, outcome } = request;
+  const holders = view.holders.map((holder) => snap.ring.nodes[holder.node]?.name);
+  const parts = [via, coordinator, ...answers.map((one) => one.node), ...holders];
+  if (![...parts, ...replicasOf(facts, view)].includes(node))
+    return told.includes(`need ${node}.`) ? '' : `${node} is not a replica of ${keyText(facts)}.`;
+  if (outcome !== 'ok' || latency_ms === undefined) return '';
+  const wasSlow = snap.actions.some(
+    ({ kind, nodes, from_ms, to_ms = Infinity }) =>
+      kind === 'slow' &&
+      nodes.includes(node) &&
+      from_ms < started_ms + latency_ms &&
+      to_ms > started_ms,
+  );
+  return wasSlow ? `With ${node} slow, ${requestText(request)} took ${duration(latency_ms)}.` : '';
+}
