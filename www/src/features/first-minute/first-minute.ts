@@ -39,6 +39,8 @@ export class FirstMinute {
   /** Loads with the account. */
   #ahead: CartOutlook | undefined;
   #isLooking = false;
+  /** The script for which a look ahead has failed. Rendering must not repeat that look. */
+  #failedScript: string | undefined;
   /** Whether the run is to play on to its rest, which it can do only once `#ahead` has loaded. */
   #isFollowing = false;
 
@@ -142,15 +144,20 @@ export class FirstMinute {
   }
 
   #lookAhead(): void {
-    const { ui } = this.app;
+    const { run, ui } = this.app;
     this.#loadAccount();
-    if (!this.#ahead || this.#isLooking) return;
+    if (!this.#ahead || this.#isLooking || this.#failedScript === run.kept) return;
     this.#isLooking = true;
     const look = async (ahead: CartOutlook): Promise<void> => {
-      await ahead.update().finally(() => {
+      try {
+        await ahead.update();
+      } catch (error) {
+        this.#failedScript = run.kept;
+        throw error;
+      } finally {
         this.#isLooking = false;
-      });
-      ui.changed();
+        ui.changed();
+      }
     };
     ui.guard(look(this.#ahead));
   }

@@ -52,7 +52,7 @@ test('after a command of the reader’s own, the figure gives an account until i
   await expect
     .poll(() => figure.caption, { timeout: 30_000 })
     .toMatch(
-      /^Laptop’s write succeeded\. C stores it, and D and E keep hints for A and B\. No reachable replica has it/,
+      /^Laptop’s write succeeded\. C stores it, and D and E keep hints for A and B\. C is down\. No reachable replica has it/,
     );
   await figure.open();
   expect(figure.caption).toContain('is on A, B and C');
