@@ -41,7 +41,7 @@ export class FirstMinute {
   #isLooking = false;
   /** The script for which a look ahead has failed. Rendering must not repeat that look. */
   #failedScript: string | undefined;
-  /** Whether the run is to play on to its rest, which it can do only once `#ahead` has loaded. */
+  /** Whether the run is to play on to its rest, once its outlook is there. */
   #isFollowing = false;
 
   constructor(private readonly app: Deps) {
@@ -73,7 +73,7 @@ export class FirstMinute {
   /** Does what the main button offers. */
   next = (): void => {
     const { run, ui, playback, actions } = this.app;
-    if (!run.snap || this.#sending || playback.beats.isGoing || this.#isLooking) return;
+    if (!run.snap || this.#sending || playback.beats.isGoing) return;
     this.#isPaused = false;
     const { action } = narrate(run, run.snap, this.#ahead?.current);
     if (!action) return;
@@ -85,13 +85,22 @@ export class FirstMinute {
   /** Pauses what is playing, or continues what was paused. */
   toggle = (): void => {
     const { ui, playback } = this.app;
-    this.#isFollowing = false;
-    if (this.#isPlaying) ui.guard(Promise.resolve(this.#sending).then(() => playback.hold()));
-    else this.#play();
+    if (this.#isPlaying) {
+      this.#isFollowing = false;
+      ui.guard(Promise.resolve(this.#sending).then(() => playback.hold()));
+    } else this.#play();
   };
 
   get #isPlaying(): boolean {
-    return this.#sending !== undefined || this.#isLooking || isMoving(this.app.playback);
+    // A look ahead alone must not take the main button from under a click.
+    const isAboutTo = this.#isLooking && this.#isFollowing && this.#hasWork;
+    return this.#sending !== undefined || isAboutTo || isMoving(this.app.playback);
+  }
+
+  get #hasWork(): boolean {
+    const { run } = this.app;
+    const narration = run.snap && narrate(run, run.snap, this.#ahead?.current);
+    return narration?.action?.do === 'continue';
   }
 
   template(): TemplateResult | typeof nothing {
@@ -151,6 +160,7 @@ export class FirstMinute {
     const look = async (ahead: CartOutlook): Promise<void> => {
       try {
         await ahead.update();
+        if (this.#isFollowing) this.#play();
       } catch (error) {
         this.#failedScript = run.kept;
         throw error;
@@ -185,14 +195,13 @@ export class FirstMinute {
   }
 
   #play(): void {
-    const { run, ui, session, playback } = this.app;
-    const isWorking = (): boolean =>
-      this.#ahead
-        ? !this.#ahead.isAtRest
-        : run.snap !== null && narrate(run, run.snap).action?.do === 'continue';
+    const { ui, session, playback } = this.app;
+    this.#isFollowing = !this.#ahead?.current;
+    this.#failedScript = undefined;
+    const isWorking = (): boolean => (this.#ahead ? !this.#ahead.isAtRest : this.#hasWork);
     const find = () => this.#ahead?.nextBeat() ?? session.ask('beat', {});
-    this.#isFollowing = true;
-    ui.guard(playback.beats.goWhile(isWorking, find));
+    if (this.#ahead && this.#isFollowing) this.#lookAhead();
+    else ui.guard(playback.beats.goWhile(isWorking, find));
   }
 
   #send(commands: Promise<void>): void {
