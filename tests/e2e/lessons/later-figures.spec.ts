@@ -8,14 +8,19 @@ import { animations } from '../support/page';
 import { lessonNumber } from '../support/reader';
 
 const HANDS = ['click', 'tap', 'keyboard'] as const;
+const DOUBLE_TAP_MS = 500;
 const WCAG = { tags: ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa'] };
 
 function studentOf(page: Page, hand: (typeof HANDS)[number]) {
   const settled = () =>
     expect(page.locator('.step-figure')).toHaveAttribute('aria-busy', 'false', { timeout: 60_000 });
+  let previous: string | RegExp = '';
   return {
     async press(...names: (string | RegExp)[]) {
       for (const name of names) {
+        // A tap on a new control that has appeared under the finger would count as a double tap.
+        if (hand === 'tap' && name !== previous) await page.waitForTimeout(DOUBLE_TAP_MS);
+        previous = name;
         const button = page.getByRole('button', { name, exact: true, disabled: false });
         await (hand === 'keyboard' ? button.press('Enter') : button[hand]());
         await settled();

@@ -139,7 +139,7 @@ function roundControls({ setup, result, change }: Shown, hasFaults = false): Tem
   const toggles = html`<span class="fault-switches">${toggle('isDown', 'Kill A', 'Restart A')}
     ${toggle('isSplit', 'Split', 'Heal')}</span>`;
   const next = () => change({ rounds: [...rounds, faults] });
-  return html`${action('Next round', next, { isDisabled, isPrimary: true })}
+  return html`${action('Next round', next, { isDisabled, isPrimary: true, isStepper: true })}
     ${hasFaults ? toggles : nothing}
     ${action('Start again', () => change({ rounds: [], faults: NO_FAULTS }))}`;
 }

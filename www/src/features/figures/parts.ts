@@ -26,6 +26,8 @@ interface Action {
   /** A disabled button keeps the keyboard's focus. */
   isDisabled?: boolean;
   isPrimary?: boolean;
+  /** Every quick press counts, also the second of a double tap. */
+  isStepper?: boolean;
   /** Its accessible name, if its content is not enough. */
   label?: string;
 }
@@ -33,9 +35,9 @@ interface Action {
 export const action = (
   content: unknown,
   act: () => void,
-  { isDisabled = false, isPrimary = false, label }: Action = {},
+  { isDisabled = false, isPrimary = false, isStepper = false, label }: Action = {},
 ): TemplateResult =>
-  html`<button class=${isPrimary ? 'go' : 'btn'} aria-disabled=${isDisabled}
+  html`<button class=${isPrimary ? 'go' : 'btn'} aria-disabled=${isDisabled} ?data-stepper=${isStepper}
     aria-label=${label ?? nothing} @click=${() => isDisabled || act()}>${content}</button>`;
 
 /** A large number with its name. */
