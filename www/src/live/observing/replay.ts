@@ -393,7 +393,8 @@ export class Replay {
 
   /** Shows only the result of a wanted exchange, without its messages. */
   #showAtOnce(exchange: Exchange): void {
-    const isWanted = exchange === this.#current || this.#isWanted(exchange);
+    const isCurrent = exchange === this.#current;
+    const isWanted = isCurrent || this.#isWanted(exchange);
     const { id, key, steps } = exchange;
     exchange.steps = [];
     this.#remove(exchange);
@@ -404,6 +405,8 @@ export class Replay {
     const request = this.requests.find((one) => one.exchange === id);
     if (request && request.outcome !== 'pending' && request.shownAt <= this.endedAt)
       this.interrupted = request;
+    // The current exchange has shown its key already, and the visitor may have chosen another since.
+    if (isCurrent) return;
     // The ring is being updated, and showing a key updates it again.
     if (key) queueMicrotask(() => void this.#options.showKey(key));
   }
