@@ -27,8 +27,8 @@ export function recoveryTexts(facts: Facts, { recoveries, from_ms }: Outlook): s
     const receivers = unique(own.map(({ to }) => to)).sort();
     const senders = unique(own.flatMap(({ from }) => from ?? [])).sort();
     const isRefill = receivers.every((name) => isEmptied(facts, name));
-    // A read's coordinator that has to update itself only passes the version on.
-    const isRelayed = mechanism === 'read_repair' && senders.some((it) => receivers.includes(it));
+    // A node that had to be updated itself has only passed the version on.
+    const isRelayed = mechanism !== 'transfer' && senders.some((it) => receivers.includes(it));
     const source = senders.length > 0 && !isRelayed ? ` from ${listOf(senders)}` : '';
     const took_ms = Math.max(...own.map(({ at_ms }) => at_ms)) - from_ms;
     const after = took_ms < 1 ? '' : ` after ${duration(took_ms)}`;

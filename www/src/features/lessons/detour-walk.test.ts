@@ -4,6 +4,7 @@ import { expect, test, vi } from 'vitest';
 import { Rng } from '../../../shared/rng';
 import { keyFlaws, requestFlaws, truthOf } from '../../account/oracle.test-support';
 import { whatIfTitle } from '../../account/title';
+import { isolatedNodes } from '../../engine/members';
 import { LESSONS } from '../../state/content/lessons';
 import { FAULTS } from '../../state/faults';
 import { clickOn } from '../../state/ways';
@@ -44,7 +45,14 @@ async function detour(app, { kind, node }, request, before) {
   const others = run.snap.ring.nodes.map(({ name }) => name).filter((name) => name !== node);
   const step = () => [run.kept, run.frame.digest, guide.reading, ui.selection, app.stored()];
   const was = structuredClone(step());
-  const isFutile = kind === 'kill' && run.snap.state.nodes[node].state === 'crashed';
+  const { ring, state: present } = run.snap;
+  const isIsolated = isolatedNodes(ring).includes(run.nodeIndex(node));
+  // A node's menu would not offer it.
+  if (!FAULTS[kind].begin.applies({ state: present.nodes[node].state, isIsolated, others })) return;
+  const wasDown = present.nodes[node].state === 'crashed';
+  const latest = run.actions.findLast(({ nodes }) => nodes.length === 1 && nodes[0] === node);
+  // An empty disk has nothing to lose.
+  if (kind === 'erase' && wasDown && latest?.kind === 'erase') return;
   const moved_ms = run.frame.now;
   await actions.actAtOnce(FAULTS[kind].begin.commands([node], { others }));
   expect(ui.notice).toBe('');
@@ -55,15 +63,16 @@ async function detour(app, { kind, node }, request, before) {
   const followed = run.snap.ops.find(({ id }) => id === guide.detour.request);
   const where = `step ${guide.at + 1} at ${was[2].phase}, ${kind} ${node}: ${text}`;
   expect(flaws, where).toEqual([]);
-  const title = isFutile ? 'What if…' : `What if ${node} ${TITLES[kind]}?`;
+  const title = `What if ${node} ${TITLES[kind]}?`;
   // A node that joins after a cut is on neither side of it.
   const isBridged = kind === 'cut' && run.snap.ring.nodes.length > others.length + 1;
-  expect(whatIfTitle(run, guide.detour.moves)).toBe(
+  expect(whatIfTitle(run, guide.detour.moves), where).toBe(
     isBridged ? 'What if the network splits?' : title,
   );
   const { state } = now.nodes.find(({ name }) => name === node);
   const isBroken = kind === 'cut' ? now.ring.cuts.length > 0 : state === 'crashed';
-  expect(isBroken, `the fault lasts in ${where}`).toBe(true);
+  // The lesson may restart a node that it has killed itself.
+  expect(isBroken || wasDown, `the fault lasts in ${where}`).toBe(true);
   // A write of the previous step may still be on its way to the last replica.
   const isEarlier = !request && followed?.kind === 'put';
   if (isEarlier) expect(guide.trace.start_ms - followed.started_ms, where).toBeLessThan(1000);
@@ -74,7 +83,7 @@ async function detour(app, { kind, node }, request, before) {
     const earlier = isEarlier ? { nodes: [] } : before;
     expect(requestFlaws(text, followed, earlier, now), where).toEqual([]);
   } else if (key) expect(keyFlaws(text, key.key, key.alive, now), where).toEqual([]);
-  else if (!isFutile) {
+  else {
     const topic = run.snap.actions.some(
       ({ kind, from_ms }) => kind === 'join' && from_ms >= moved_ms,
     );
