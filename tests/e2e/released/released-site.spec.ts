@@ -35,6 +35,9 @@ test('progress, runs and journals survive the update from the last release', asy
   await animations(student, 'skip');
   await student.getByRole('button', { name: 'Next', exact: true }).click();
   await expect(student.getByRole('region', { name: 'Lesson' })).toContainText('Step 2 of');
+  // Progress counts the steps that are done.
+  await student.locator('.choice').first().click();
+  await expect(student.locator('.choice.true')).toBeVisible();
   const before = await Live.open(student, `${host.url}?live`);
   const copies = { A: 'milk', B: 'milk', C: 'milk' };
   await before.press('Add milk');
