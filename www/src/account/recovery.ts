@@ -4,6 +4,7 @@ import { listOf, withVerb } from '../state/name-lists';
 import type { Mechanism, Outlook } from '../state/outlook/outlook';
 import { duration } from '../state/text';
 import type { Facts } from './facts';
+import { unique } from './placement';
 
 const NAMES: Record<Mechanism, string> = {
   handoff: 'Hinted handoff',
@@ -11,8 +12,6 @@ const NAMES: Record<Mechanism, string> = {
   anti_entropy: 'Anti-entropy',
   transfer: 'A transfer',
 };
-
-const unique = <T>(items: readonly T[]): T[] => [...new Set(items)];
 
 /** Whether the node's latest crash has cost it its disk. */
 export const isEmptied = ({ snap }: Facts, name: string): boolean =>

@@ -40,7 +40,7 @@ export interface Recovery {
   at_ms: number;
 }
 
-/** A replica that still lacks a version at the end of the look. Each sibling has its own. */
+/** A replica that still lacks a version once the picture is at rest. Each sibling has its own. */
 export interface Gap {
   replica: string;
   /** The nodes that store the version for themselves. */

@@ -13,7 +13,7 @@ const SLICE_MIN_MS = 250;
 type Span = [from_ms: number, to_ms: number];
 
 /** Returns the stretches in which something changes, in slices of equal length. */
-export function slicesOf(from_ms: number, moments: readonly number[]): Span[] {
+function slicesOf(from_ms: number, moments: readonly number[]): Span[] {
   const spans: Span[] = [];
   for (const at_ms of moments.filter((ms) => ms > from_ms)) {
     const last = spans.at(-1);
