@@ -2,14 +2,17 @@
 // invented advisories.
 
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
+import { execFile, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { readFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:http';
-import { test } from 'node:test';
+import { dirname, join } from 'node:path';
+import { describe, test } from 'node:test';
 import { promisify } from 'node:util';
+import { filesUnder } from '../../tools/lib/files.mjs';
 import { inRoot } from '../../tools/lib/paths.mjs';
 import { readAudit, shippedPaths } from '../../tools/lib/supply.mjs';
+import { folder } from '../edge/support/programs.mjs';
 
 const read = (path) => readFileSync(inRoot(path), 'utf8');
 const shipped = shippedPaths(JSON.parse(read('package-lock.json')).packages);
@@ -106,3 +109,60 @@ for (const [when, options, isAnswered] of [
     assert.deepEqual(await audit(t, options), { isAnswered, hasTick: isAnswered });
   });
 }
+
+const COPIED = ['tools/tasks/verify.mjs', 'tools/lib', 'tools/provision', 'package-lock.json'];
+/** A plan without tests, and programs that contact nobody. */
+const MOCKS = {
+  'tools/testing/plan.mjs': 'export const plan = () => ({});',
+  'tools/testing/steps.mjs': `import { runParts } from '../lib/parts.mjs';
+    export const runPlan = (_, after) => runParts(after);`,
+  'bin/cargo-deny': '#!/bin/sh',
+  'bin/cargo': `#!/bin/sh
+    case "$*" in *--help) ;; *fetch*) exit $FETCH;; *advisories*) exit $CHECK;; esac`,
+  'bin/npm': `#!/bin/sh
+    case "$1" in config) echo false;;
+      audit) echo '{ "vulnerabilities": {}, "metadata": { "vulnerabilities": {} } }';; esac`,
+};
+const VERIFY = `import verify from './tools/tasks/verify.mjs';
+  process.exitCode = await verify(process.argv.slice(1));`;
+
+/**
+ * Runs a copy of the task, and returns its exit status and its summary's marks. `fetch` and `check`
+ * are cargo's exit statuses for the RustSec database.
+ */
+function verify(t, { args = [], fetch = 0, check = 0 }) {
+  const cwd = folder(t);
+  const copies = COPIED.flatMap((path) => filesUnder(path)).map((path) => [path, read(path)]);
+  for (const [path, text] of [...copies, ...Object.entries(MOCKS)]) {
+    mkdirSync(dirname(join(cwd, path)), { recursive: true });
+    writeFileSync(join(cwd, path), text, { mode: 0o755 });
+  }
+  const env = { PATH: join(cwd, 'bin'), FETCH: String(fetch), CHECK: String(check) };
+  const { status, stdout } = spawnSync(
+    process.execPath,
+    ['--input-type=module', '--eval', VERIFY, '--', ...args],
+    { cwd, env, encoding: 'utf8' },
+  );
+  const markOf = (name) => RegExp(`^(.) ${name}  `, 'm').exec(stdout)?.[1];
+  return { status, rust: markOf('RustSec advisories'), npm: markOf('npm audit') };
+}
+
+describe('verify', { skip: process.platform === 'win32' && 'the mocks are shell scripts' }, () => {
+  test('ticks both audits if their databases know no advisory', (t) => {
+    assert.deepEqual(verify(t, {}), { status: 0, rust: '✓', npm: '✓' });
+  });
+
+  test('fails for a RustSec advisory', (t) => {
+    assert.deepEqual(verify(t, { check: 1 }), { status: 1, rust: '✕', npm: '✓' });
+  });
+
+  test('skips an unreachable RustSec database, whatever an old copy would say', (t) => {
+    for (const check of [0, 1]) {
+      assert.deepEqual(verify(t, { fetch: 1, check }), { status: 0, rust: '–', npm: '✓' });
+    }
+  });
+
+  test('skips both audits with --offline', (t) => {
+    assert.deepEqual(verify(t, { args: ['--offline'] }), { status: 0, rust: '–', npm: '–' });
+  });
+});
