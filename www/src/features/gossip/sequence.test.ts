@@ -55,10 +55,11 @@ async function idleRing(config, until_ms = 3_600_000) {
   return app;
 }
 
-test(
-  'where a step has too many nodes to name, its sentence adds no second count',
-  async () => {
-    const { text } = await watch(await idleRing({ nodes: 102 })).spread();
+// In the larger ring, a step's number has two digits.
+test.each([102, 150])(
+  'where a step has too many of %i nodes to name, its sentence adds no second count',
+  async (nodes) => {
+    const { text } = await watch(await idleRing({ nodes })).spread();
     expect(text).toContain('More nodes hear it by gossip.');
   },
   SLOW,
