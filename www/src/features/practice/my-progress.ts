@@ -28,8 +28,8 @@ interface OpenedFile {
 /** What waits for the learner's decision. */
 type Question = { about: 'clearing' } | { about: 'file'; file: OpenedFile };
 
-const whose = ({ name }: Progress): string =>
-  name.trim() ? `the progress of “${name.trim()}”` : 'progress without a name';
+const whose = ({ name }: Progress, unnamed = 'progress without a name'): string =>
+  name.trim() ? `the progress of “${name.trim()}”` : unnamed;
 
 const conflictText = (own: Progress, { name, progress }: OpenedFile): string =>
   conflictOf(own, progress) === 'names'
@@ -145,7 +145,7 @@ export class MyProgress implements Page {
     };
     const text = file
       ? `${conflictText(own, file)} Merge them only if both are yours, because the earlier answer to each question counts. Replacing deletes this browser’s progress.`
-      : `This deletes ${whose(own)} from this browser: lessons, answers, puzzles and the lab’s draft.`;
+      : `This deletes ${whose(own, 'your progress')} from this browser: lessons, answers, puzzles and the lab’s draft.`;
     const choices = file
       ? [choice('Replace', () => this.#replace(file)), choice('Merge', () => this.#merge(file))]
       : choice('Clear', () => this.#clear());
