@@ -20,7 +20,7 @@ test('the first minute and lesson 1 are completed by ear', async (t) => {
     ['Kill B too', /would refuse/],
     ['Add jam', /sloppy quorum/],
     ['Restart both', /hand/],
-    ['Take the course', /is the key-value store behind/],
+    ['Take the course', /a key-value store that keeps/],
     ['Next', /This is consistent hashing/],
     ['Next', /What does D do/],
     ['It forwards', /Correct\. .* the coordinator/, BACK],
@@ -32,7 +32,7 @@ test('the first minute and lesson 1 are completed by ear', async (t) => {
     ['Write through C', /one hop less/],
     ['Next', /hash mod n/, BACK],
     ['Next', /virtual nodes/],
-    ['Next', /spreads by gossip/],
+    ['Next', /Gossip between random peers/],
     ['Next', /none is in charge/],
     ['Next', /hashes to exactly 70/],
   ]) {
@@ -44,7 +44,7 @@ test('the first minute and lesson 1 are completed by ear', async (t) => {
   for (const [button, words, key] of [
     ['E, F and A', /includes its own position/],
     ['Next', /main advantage/],
-    ['Few keys move', /Only the keys in one arc/, BACK],
+    ['It moves fewer keys', /Only the keys in one arc/, BACK],
   ]) {
     await choose(button, key);
     await hear(words);

@@ -23,7 +23,7 @@ async function lecture(page) {
   const opened = page.waitForEvent('popup');
   await page.keyboard.press('s');
   const speaker = await opened;
-  await speaker.setViewportSize({ width: 900, height: 620 });
+  await speaker.setViewportSize({ width: 900, height: 660 });
   await speaker.getByRole('heading', { name: 'On the screen' }).waitFor();
   await page.bringToFront();
   // The first press ends the step's animation, and the second leads to a question.
