@@ -80,6 +80,27 @@ test('a paused replay keeps its message in flight, until it continues or a fault
   }
 });
 
+test.each(['end', 'skipTo'] as const)(
+  '`%s` shows every waiting request in order, at any moment of the replay',
+  async (how) => {
+    for (let ms = 0; ms < 10 * FLIGHT_MS; ms += 100) {
+      const { replay, inFlight } = replayOf();
+      for (const exchange of ['request 1', 'request 2']) {
+        // The last step sends a message, which is then in flight while no step is left.
+        const details = [request(), send(B), receive(B), RESPONSE, send(C)];
+        replay.add(steps(A, details, { exchange }));
+      }
+      await vi.advanceTimersByTimeAsync(ms);
+      replay[how]('cart');
+      expect(inFlight(), `${ms} ms`).toEqual([]);
+      await vi.advanceTimersByTimeAsync(10 * FLIGHT_MS);
+      const shown = replay.requests.map(({ exchange, outcome }) => `${exchange}: ${outcome}`);
+      expect(shown, `${ms} ms`).toEqual(['request 2: ok', 'request 1: ok']);
+      expect(replay.isRunning).toBe(false);
+    }
+  },
+);
+
 test('no node acts on a message before it arrives, whichever node reports first', async () => {
   const { replay, inFlight } = replayOf();
   // B's clock is behind, so its events seem to be the earliest.

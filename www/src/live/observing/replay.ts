@@ -377,6 +377,8 @@ export class Replay {
   #skipAll(): void {
     this.setPaused(false);
     this.#flights = [];
+    // While its last message is in flight, it has no step by which `#next` could order it.
+    if (this.#current) this.#showAtOnce(this.#current);
     for (let next = this.#next(); next; next = this.#next()) this.#showAtOnce(next);
   }
 
