@@ -144,6 +144,8 @@ async function visit(seed, told) {
   const ahead = new CartOutlook({ run, session: simulation });
   const check = async () => {
     await ahead.update();
+    for (const [name, { state }] of Object.entries(run.snap.state.nodes))
+      if (state === 'crashed') restarted.add(name);
     const narration = narrate(run, run.snap, ahead.current);
     const truth = { ...truthOf(run.snap, erasedAt, versioning === 'dotted'), restarted };
     const problem = flawOn(run, narration) ?? falsehoodOn(run, narration, truth);
@@ -158,7 +160,6 @@ async function visit(seed, told) {
     log.push(`${run.snap.now} ms${isMain ? ', main button' : ''}: ${json.slice(0, 200)}`);
     // The engine refuses a visitor's impossible command, but must accept the main button's.
     await simulation.move('command', { json }).catch((error) => isMain && fail(error.message));
-    restarted.add(JSON.parse(json).restart?.node);
     if (json.includes('"lose"')) erasedAt = run.snap.now + 1;
     action = await check();
     const ms = rng.pick([0, 60, 300, 2_500, 2_500, 2_500]);
@@ -180,3 +181,8 @@ test('the first minute says nothing false to random visitors', async () => {
 });
 
 test('a write that timed out and is gone does not make the old cart unseen', () => visit(493, {}));
+
+test('a coordinator that has been healed has forgotten its request', () => visit(266, {}));
+
+test('a node that a removal has made a replica is not called a fallback node', () =>
+  visit(611, {}));

@@ -217,7 +217,10 @@ class Story {
       write.answers.every(({ node }) => !owners.includes(node));
     const answers = isSaved && isSinceFault ? write.answers : [];
     const fallbacks = answers.slice(0, w).flatMap((it) => (it.stands_in_for ? it.node : []));
-    if (shortage && fallbacks.length > 0 && write?.need === w) {
+    // The shortage is of the present replicas, which a removal may have changed since the write.
+    const areFallbacks =
+      fallbacks.length > 0 && !fallbacks.some((it) => cart.replicas.includes(it));
+    if (shortage && areFallbacks && write?.need === w) {
       return { statement: { is: 'sloppy', fallbacks, w, shortage }, action: restart };
     }
     const nodes = cart.replicas.filter(
