@@ -180,7 +180,6 @@ test('a teacher jumps to a part of the lecture, looks up a lesson, and resumes',
   await button(page, /^Present$/).click();
   expect(await fontSizeOf(wall.locator('.recap li').first())).toBe(size);
   await page.keyboard.press('Escape');
-  // This is the sample of the stored format.
   const stored = await page.evaluate(() => sessionStorage.getItem('dynamo-playground.lecture'));
   expect(stored).toBe('{"lesson":8,"step":6}');
   await page.reload();

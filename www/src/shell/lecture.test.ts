@@ -2,13 +2,14 @@
 
 import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
-import { beforeEach, expect, test, vi } from 'vitest';
+import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { teachingOf } from '../features/course/teaching';
 import type { App } from '../state/app';
 import { resumeLecture } from '../state/lecture';
 import { bookmarkLecture, lectureBookmark } from '../state/lecture-bookmark';
 import { slideOfLecture } from '../state/lecture-place';
 import { toLesson } from '../state/place';
+import { tabMemory } from '../state/tab-memory';
 import { clickBack, clickOn } from '../state/ways';
 import { arrive } from './navigation/arrival';
 import { openTab } from './navigation/tab.test-support';
@@ -92,6 +93,20 @@ test.each([
   await clickOn(app);
   expect(screenOf(app)).toBe(next);
 });
+
+const BOOKMARKS = new URL('../../../tests/fixtures/lecture-bookmarks.json', import.meta.url);
+
+test.each(Object.entries(JSON.parse(readFileSync(BOOKMARKS, 'utf8'))))(
+  'a stored bookmark resumes it at %s',
+  async (screen, stored) => {
+    const { app } = await openTab();
+    const items = new Map([['dynamo-playground.lecture', JSON.stringify(stored)]]);
+    tabMemory().store = { getItem: (key) => items.get(key) ?? null, setItem() {} };
+    onTestFinished(() => void Object.assign(tabMemory(), { store: null }));
+    await resumeLecture(app, lectureBookmark(app.ui));
+    expect([screenOf(app), app.guide.isPresented]).toEqual([screen, true]);
+  },
+);
 
 test('presenting one of its earlier lessons by itself does not move the lecture’s place', async () => {
   const { app, go } = await present('Present a lecture');
