@@ -139,3 +139,29 @@ test('a removed node that keeps its data is not said to transfer it', () =>
     expect(ring.reports.nodes.get(id).report.isWithholding).toBe(true);
     expect(one.narration().statement.is).not.toBe('leaving');
   }));
+
+test('a ring that is founded again is not drawn from the view of a node that was removed before', () =>
+  withVisit(DEFAULT_RING, async (one) => {
+    const { ring, commands, world } = one;
+    const step = async (what, act, ms = 300) => {
+      await one.run(what, act);
+      await world.scheduler.pass(ms);
+    };
+    await step('remove F', () => commands.remove('F'), 10_000);
+    for (const name of 'ABCDE') await step('erase', () => commands.fault(name, 'lose-disk'));
+    for (const name of 'ABCDE') await step('restart', () => commands.restart(name));
+    await world.scheduler.pass(10_000);
+    await step('add a worker', () => commands.addNode(), 10_000);
+    const running = Object.entries(one.truth().nodes).filter(([, { state }]) => state === 'up');
+    expect(running).toHaveLength(6);
+    expect(ring.members.map(({ name }) => name)).toEqual(running.map(([name]) => name).sort());
+  }));
+
+test('the verdict on a join that has moved no key has no gap', () =>
+  withVisit(DEFAULT_RING, async (one) => {
+    await one.run('add a worker', () => one.commands.addNode());
+    await one.world.scheduler.pass(3_000);
+    await one.run('follow all keys', () => one.ring.follow({ kind: 'shop' }));
+    await one.world.scheduler.pass(3_000);
+    expect(one.panels.prompt().text).toMatch(/^Every cart has its 3 replicas again/);
+  }));

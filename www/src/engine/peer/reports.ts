@@ -297,9 +297,15 @@ export class Reports {
     return poll;
   }
 
-  /** A ring that is founded again begins with a lower revision, so earlier views do not count. */
+  /**
+   * A ring that is founded again begins with a lower revision, so earlier views do not count. Nor
+   * does that of a removed node that has stopped, which will never replace it.
+   */
   #chooseView(): void {
-    const views = [...this.nodes.values()].flatMap(({ view }) => view ?? []);
+    const views = [...this.nodes.values()].flatMap(({ id, report, view }) => {
+      const isMember = view?.ring.nodes.some((node) => node.id === id);
+      return view && (isMember || report?.node) ? view : [];
+    });
     const [newest] = views.sort((a, b) => b.revision - a.revision);
     if (newest && (newest.revision > 0 || !this.view)) this.view = newest;
   }

@@ -138,7 +138,7 @@ function wholeSentence(situation: ShopSituation): string {
     const moved = takeover
       ? `${groupOf(takeover.by)} took over ${takeover.from}’s ${noun}s.`
       : movedText(situation);
-    return hasMoved ? `${moved} ${caption(situation)}` : caption(situation);
+    return hasMoved && moved ? `${moved} ${caption(situation)}` : caption(situation);
   }
   const cause = reason(situation);
   if (shoppersOf(situation.actions)?.requests_per_second === 0) {
