@@ -5,6 +5,7 @@
  */
 
 import type { KeyView } from '../engine/types';
+import { plainText } from '../state/node-marks';
 import type { Facts } from './facts';
 import { keyAccount } from './key';
 import { nodeAccount } from './node';
@@ -46,4 +47,6 @@ function copiesAccount(facts: Facts, view: KeyView): Sentences {
   return account(facts, view, request);
 }
 
-export const accountOf = (facts: Facts): string => joined(sentencesOf(facts));
+export const markedAccountOf = (facts: Facts): string => joined(sentencesOf(facts));
+
+export const accountOf = (facts: Facts): string => plainText(markedAccountOf(facts));

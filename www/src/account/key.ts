@@ -1,6 +1,7 @@
 /** The account of a key's copies, for a fault that has hit no request. */
 
 import type { KeyView, LostWrite } from '../engine/types';
+import { markNode } from '../state/node-marks';
 import { shortened, valueText } from '../state/text';
 import { makerOf, wasDeleted } from '../state/versions';
 import { type Copies, copiesOf, holdersOf } from './copies';
@@ -75,7 +76,7 @@ export function keyAccount(facts: Facts, view: KeyView): Sentences {
     ...(write?.answers.map((answer) => answer.node) ?? []),
   ];
   const isBystander = node && !involved.includes(node);
-  const opening = isBystander ? [`${node} is not a replica of ${keyText(facts)}.`] : [];
+  const opening = isBystander ? [`${markNode(node)} is not a replica of ${keyText(facts)}.`] : [];
   const anomaly = anomalyText(facts, view);
   const isStored = holdersOf(copies).length > 0;
   return {

@@ -3,6 +3,7 @@
 import { counted, plural } from '../../shared/prose.ts';
 import { hasLeft } from '../engine/members';
 import type { Learning } from '../engine/types';
+import { markNode } from '../state/node-marks';
 import type { Belief, MembershipChange } from '../state/outlook/outlook';
 import { duration } from '../state/text';
 import type { Facts } from './facts';
@@ -33,7 +34,7 @@ export function newsTexts(facts: Facts, change: MembershipChange): [string, stri
   const audience = audienceOf(facts, node);
   const uninformed = uninformedOf(facts, change);
   const share = shareText(audience.length - uninformed.length, audience.length, 'knows', 'know');
-  const known = `${share} that ${node} has ${kind === 'join' ? 'joined' : 'left'}.`;
+  const known = `${share} that ${markNode(node)} has ${kind === 'join' ? 'joined' : 'left'}.`;
   if (uninformed.length > 0) return [known, obstacleText(facts, change, uninformed)];
   const ofOthers = learnings.filter((one) => nameOf(facts, one.node) !== node);
   const took = duration(Math.max(at_ms, ...ofOthers.map((one) => one.at_ms)) - at_ms);
@@ -41,7 +42,7 @@ export function newsTexts(facts: Facts, change: MembershipChange): [string, stri
   const told = new Set(learnings.flatMap((one) => (one.from === origin ? one.node : []))).size;
   const isRelayed = told > 0 && !isReachable(facts, nameOf(facts, origin));
   const last = `last heard it after ${took}.`;
-  const relay = `${nameOf(facts, origin)} had told ${counted(told, 'node')}, and gossip did the rest`;
+  const relay = `${markNode(nameOf(facts, origin))} had told ${counted(told, 'node')}, and gossip did the rest`;
   return [known, isRelayed ? `${relay}: the ${last}` : `The ${last}`];
 }
 
@@ -83,18 +84,20 @@ export function noticedText(
       fault && nodes.includes(node) && to_ms > Number(facts.snap.state.now_ms),
   );
   if (own.length === 0)
-    return hasFault && !hasLeft(facts.snap.ring, node) ? [`No node suspects ${node} yet.`] : [];
+    return hasFault && !hasLeft(facts.snap.ring, node)
+      ? [`No node suspects ${markNode(node)} yet.`]
+      : [];
   const last_ms = Math.max(...own.map(({ at_ms }) => at_ms));
   const after = last_ms > from_ms ? `After ${duration(last_ms - from_ms)}` : 'By now';
   if (own[0]?.kind === 'recovery')
     return [
-      `${after}, ${counted(own.length, 'node has', 'nodes have')} stopped suspecting ${node}.`,
+      `${after}, ${counted(own.length, 'node has', 'nodes have')} stopped suspecting ${markNode(node)}.`,
     ];
   const who =
     own.length === audience.length && own.length > 1
       ? `all ${own.length}`
       : `${own.length} of ${audience.length}`;
-  const suspect = `${who} ${plural(audience.length, 'node', 'nodes')} ${plural(own.length, 'suspects', 'suspect')} ${node}`;
+  const suspect = `${who} ${plural(audience.length, 'node', 'nodes')} ${plural(own.length, 'suspects', 'suspect')} ${markNode(node)}`;
   const reasons = [...new Set(own.flatMap(({ by }) => (by && REASONS[by]) || []))].sort();
   const why = reasons.length > 0 ? `, because ${reasons.join(', or ')}` : '';
   return [`${after}, ${suspect}${why}.`, `${after}, ${suspect}.`];

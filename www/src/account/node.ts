@@ -3,6 +3,7 @@
 import { counted, plural } from '../../shared/prose.ts';
 import { isCrash } from '../engine/actions';
 import type { Version } from '../engine/types';
+import { markNode } from '../state/node-marks';
 import { descendsFrom } from '../state/versions';
 import { includes } from './copies';
 import type { Facts } from './facts';
@@ -12,7 +13,7 @@ import type { Sentences } from './sentences';
 export function nodeAccount(facts: Facts, name: string): Sentences {
   const { state, actions, live } = facts.snap;
   const absence = absenceOf(facts, name);
-  const status = `${name} is ${absence ?? 'running'}`;
+  const status = `${markNode(name)} is ${absence ?? 'running'}`;
   const node = state.nodes[name];
   // The page knows only what real nodes store of the selected key.
   if (!node || live) return { required: [`${status}.`] };

@@ -2,7 +2,7 @@
 
 import { ROUNDING_MS } from '../engine/actions';
 import type { KeyView, OpView } from '../engine/types';
-import { listOf, withVerb } from '../state/name-lists';
+import { nodeList, withVerb } from '../state/node-marks';
 import { shortened, valueText } from '../state/text';
 import { copiesOf, holdersOf, includes, madeBy } from './copies';
 import type { Facts } from './facts';
@@ -65,7 +65,7 @@ function respondersOf({ answers, started_ms, latency_ms = 0 }: OpView): string[]
 
 function respondersText(read: OpView): string {
   const names = respondersOf(read);
-  return names.length > 0 ? ` after ${listOf(names)} responded` : '';
+  return names.length > 0 ? ` after ${nodeList(names)} responded` : '';
 }
 
 /** A read is how a client learns that a write took effect in spite of its timeout. */

@@ -2,7 +2,7 @@
 
 import { hasLeft, isolatedNodes } from '../engine/members';
 import type { KeyView } from '../engine/types';
-import { listOf, withVerb } from '../state/name-lists';
+import { markNode, nodeList, withVerb } from '../state/node-marks';
 import type { Gap, Outlook } from '../state/outlook/outlook';
 import type { Facts } from './facts';
 import { areSeparated, isReachable, replicasOf } from './reach';
@@ -36,7 +36,8 @@ function conditionOf(facts: Facts, gaps: readonly Gap[]): string {
   const returning = [...replicas, ...unserved.flat()];
   const isSplit = gaps.some((gap) => staysSeparated(facts, gap, returning));
   if (returning.length === 0) return isSplit ? 'the partition heals' : '';
-  const choice = [sources.slice(0, -1).join(', '), sources.at(-1)].filter(Boolean).join(' or ');
+  const marked = sources.map(markNode);
+  const choice = [marked.slice(0, -1).join(', '), marked.at(-1)].filter(Boolean).join(' or ');
   const ofSources = isOneChoice ? `${choice} returns` : 'the nodes return';
   const returns = unserved.length > 0 ? ofSources : withVerb(replicas, 'returns', 'return');
   return isSplit ? `${returns} and the partition heals` : returns;
@@ -54,7 +55,7 @@ export function repairToCome(facts: Facts, { gaps, settings }: Outlook): string[
       !hasLeft(facts.snap.ring, replica),
   );
   if (open.length === 0) return [];
-  const replicas = listOf(replicasIn(open));
+  const replicas = nodeList(replicasIn(open));
   if (settings.anti_entropy) {
     const condition = conditionOf(facts, open);
     if (!condition) return [`Anti-entropy has not reached ${replicas} yet.`];
@@ -84,6 +85,6 @@ export function transferToCome(facts: Facts, view: KeyView, { gaps, settings }: 
     ({ kind, nodes: [node = ''] }) => kind === 'leave' && isEmptied(facts, node),
   );
   if (settings.anti_entropy || !isSenderEmpty)
-    return `The transfer has not reached ${listOf(receivers)} yet.`;
+    return `The transfer has not reached ${nodeList(receivers)} yet.`;
   return `${withVerb(receivers, 'waits', 'wait')} for ${settings.read_repair ? 'read repair' : 'a write'}.`;
 }

@@ -1,5 +1,6 @@
 /** The account of a picture without a key: news that spreads, keys that move, or else one node. */
 
+import { markNode } from '../state/node-marks';
 import type { Outlook, RingOutlook } from '../state/outlook/outlook';
 import type { Facts } from './facts';
 import { networkAccount } from './network';
@@ -29,7 +30,9 @@ function topicOf(facts: Facts, outlook: Outlook, ring: RingOutlook): Sentences {
   );
   const absence = node && absenceOf(facts, node);
   const opening = (told: string): string[] =>
-    absence && !told.includes(`${node} is ${absence}`) ? [`${node} is ${absence}.`] : [];
+    absence && !told.includes(`${markNode(node)} is ${absence}`)
+      ? [`${markNode(node)} is ${absence}.`]
+      : [];
   const told = (required: string[], optional: string[] = []): Sentences => ({
     required: [...opening(required.join(' ')), ...required],
     optional,

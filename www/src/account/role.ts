@@ -1,6 +1,7 @@
 /** Says what the visitor's node has meant for a request, if the account of the request does not. */
 
 import type { KeyView, OpView } from '../engine/types';
+import { markNode } from '../state/node-marks';
 import { duration } from '../state/text';
 import type { Facts } from './facts';
 import { keyText } from './key';
@@ -15,7 +16,9 @@ export function roleText(facts: Facts, view: KeyView, request: OpView, told: str
   const holders = view.holders.map((holder) => snap.ring.nodes[holder.node]?.name);
   const parts = [via, coordinator, ...answers.map((one) => one.node), ...holders];
   if (![...parts, ...replicasOf(facts, view)].includes(node))
-    return told.includes(`need ${node}.`) ? '' : `${node} is not a replica of ${keyText(facts)}.`;
+    return told.includes(`need ${markNode(node)}.`)
+      ? ''
+      : `${markNode(node)} is not a replica of ${keyText(facts)}.`;
   if (outcome !== 'ok' || latency_ms === undefined) return '';
   const wasSlow = snap.actions.some(
     ({ kind, nodes, from_ms, to_ms = Infinity }) =>
@@ -24,5 +27,7 @@ export function roleText(facts: Facts, view: KeyView, request: OpView, told: str
       from_ms < started_ms + latency_ms &&
       to_ms > started_ms,
   );
-  return wasSlow ? `With ${node} slow, ${requestText(request)} took ${duration(latency_ms)}.` : '';
+  return wasSlow
+    ? `With ${markNode(node)} slow, ${requestText(request)} took ${duration(latency_ms)}.`
+    : '';
 }

@@ -1,5 +1,6 @@
 /** The question that a what-if asks. It names only what holds in the run. */
 
+import { listed } from '../../shared/prose.ts';
 import { emptiedNodes, ROUNDING_MS } from '../engine/actions';
 import { nodeHitBy } from '../engine/members';
 import type { RunAction } from '../engine/types';
@@ -7,7 +8,7 @@ import { type Change, changesOf, lastsAt } from '../state/changes';
 import type { ScriptEntry } from '../state/content/format';
 import { isRequest, keyOf } from '../state/detour-script';
 import { type FaultKind, isFault, type Phrase } from '../state/faults';
-import { listOf, withVerb } from '../state/name-lists';
+import { withVerb } from '../state/node-marks';
 import type { RunView } from '../state/run-store';
 import { shortened } from '../state/text';
 
@@ -106,7 +107,7 @@ export function whatIfTitle({ snap }: Run, moves: readonly ScriptEntry[]): strin
   const emptied = emptiedNodes(actions.filter(({ from_ms }) => from_ms <= now + ROUNDING_MS));
   const distinct = clausesOf(named, ring.nodes.length, ring.cuts.length > 0, emptied);
   if (distinct.length > CLAUSES_MAX) return `What if you make these ${named.length} changes?`;
-  if (distinct.length > 0) return `What if ${listOf(distinct)}?`;
+  if (distinct.length > 0) return `What if ${listed(distinct)}?`;
   const request = moves.findLast(isRequest);
   return request ? `What if ${requestClause(request)}?` : 'What if…';
 }

@@ -1,6 +1,7 @@
 /** Says how many of its keys a joining or emptied node has, and what the rest waits for. */
 
 import { counted, plural } from '../../shared/prose.ts';
+import { markNode } from '../state/node-marks';
 import type { Outlook } from '../state/outlook/outlook';
 import type { Facts } from './facts';
 import { absenceText } from './placement';
@@ -14,7 +15,7 @@ const holdersOf = ({ snap }: Facts, key: string): string[] =>
 
 function statusOf(facts: Facts, node: string): string {
   const absence = absenceOf(facts, node);
-  return absence ? `${node} is ${absence}, and has` : `${node} has`;
+  return absence ? `${markNode(node)} is ${absence}, and has` : `${markNode(node)} has`;
 }
 
 function shareOf(stored: number, due: number): string {
@@ -68,7 +69,7 @@ export function drainTexts(facts: Facts, replicas: Replicas, node: string): stri
   );
   const isGone = facts.snap.state.nodes[node]?.state === 'left';
   if (kept.length === 0 && short.length === 0)
-    return [`${node} stores no key any more, and every key has its replicas.`];
+    return [`${markNode(node)} stores no key any more, and every key has its replicas.`];
   const count =
     kept.length > 0 && !isGone
       ? `${statusOf(facts, node)} ${counted(kept.length, 'key')} left.`
@@ -101,7 +102,7 @@ function waitText(
     const isSplit = facts.snap.ring.cuts.length > 0;
     return `${subject} has not finished yet${isSplit ? ', and the partition lasts' : ''}.`;
   }
-  if (absent.join() === named) return `${subject} waits for ${named}.`;
+  if (absent.join() === named) return `${subject} waits for ${markNode(named)}.`;
   const them = plural(absent.length, 'it', 'them');
   return `${absenceText(facts, absent)}, so ${subject.toLowerCase()} waits for ${them}.`;
 }

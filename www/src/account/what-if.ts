@@ -2,7 +2,7 @@
 
 import type { OpenDetour } from '../state/guide/state';
 import type { RunView } from '../state/run-store';
-import { accountOf } from './account';
+import { markedAccountOf } from './account';
 import { type Facts, factsOf } from './facts';
 
 export function detourFacts(run: RunView, { request, node, outlook }: OpenDetour): Facts | null {
@@ -17,5 +17,5 @@ export function detourFacts(run: RunView, { request, node, outlook }: OpenDetour
 export function detourText(run: RunView, detour: OpenDetour): string {
   const facts = detourFacts(run, detour);
   if (!facts || detour.isRunning) return 'Watch what happens. The lesson waits for you.';
-  return accountOf(facts) || 'No request is under way. The lesson waits for you.';
+  return markedAccountOf(facts) || 'No request is under way. The lesson waits for you.';
 }

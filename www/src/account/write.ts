@@ -4,7 +4,7 @@ import type { KeyView, OpView, Version } from '../engine/types';
 import { acknowledgementsOf } from '../state/acknowledgements';
 import { lastsAt } from '../state/changes';
 import { faultOf } from '../state/faults';
-import { listOf, withVerb } from '../state/name-lists';
+import { markNode, nodeList, withVerb } from '../state/node-marks';
 import { type Copies, copiesOf, holdersOf, includes, isSuperseded, madeBy } from './copies';
 import { type Facts, lossSince } from './facts';
 import { keyText } from './key';
@@ -94,7 +94,7 @@ function unsyncedText(facts: Facts, write: OpView, copies: Copies): string {
   );
   const isGone =
     isKilled && !first.stands_in_for && !hasLostDiskSince(facts, first.node, started_ms);
-  return isGone ? `${first.node} went down before its copy was on its disk.` : '';
+  return isGone ? `${markNode(first.node)} went down before its copy was on its disk.` : '';
 }
 
 /** Names those who store a sibling of the write, which a retry after a timeout can leave behind. */
@@ -111,7 +111,7 @@ function substitution(facts: Facts, view: KeyView, write: OpView): string {
   const [first] = replicasOf(facts, view);
   if (!first || !coordinator || [via, first].includes(coordinator)) return '';
   return faultDuring(facts, write, first)
-    ? `${coordinator} was the coordinator in place of ${first}.`
+    ? `${markNode(coordinator)} was the coordinator in place of ${markNode(first)}.`
     : '';
 }
 
@@ -126,12 +126,12 @@ function successText(facts: Facts, view: KeyView, write: OpView, copies: Copies)
   };
   const skipped = replicas.filter(isSkipped);
   const succeeded = `${subjectOf(write)} succeeded`;
-  if (skipped.length > 0) return `${succeeded} without ${listOf(skipped)}.`;
+  if (skipped.length > 0) return `${succeeded} without ${nodeList(skipped)}.`;
   const { node } = facts;
   const involved = [write.via, write.coordinator, ...replicas, ...responders, ...holdersOf(copies)];
   const isBystander =
     node && replicas.every((name) => responders.includes(name)) && !involved.includes(node);
-  return isBystander ? `${succeeded}, and did not need ${node}.` : `${succeeded}.`;
+  return isBystander ? `${succeeded}, and did not need ${markNode(node)}.` : `${succeeded}.`;
 }
 
 /** Describes a write of which no copy is known. */

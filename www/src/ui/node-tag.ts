@@ -1,8 +1,13 @@
 /** A node's name in its colour, for views that do not draw the ring. */
 
 import { html, type TemplateResult } from 'lit';
+import { splitAtNodes } from '../state/node-marks';
 import type { RunView } from '../state/run-store';
 import { SMALL_RING, tintOf, zoneTints } from './tint';
+
+/** Draws the marked nodes of a sentence like their discs. */
+export const withDiscs = (run: RunView, text: string): (TemplateResult | string)[] =>
+  splitAtNodes(text).map((part, at) => (at % 2 === 1 ? nodeTag(run, part) : part));
 
 /** Draws each node's letter in a sentence like its disc. Quoted values stay text. */
 export const withNodeTags = (run: RunView, text: string): (TemplateResult | string)[] =>

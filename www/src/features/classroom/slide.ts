@@ -6,6 +6,7 @@ import { detourText } from '../../account/what-if';
 import type { App } from '../../state/app';
 import { plain, verdictOf } from '../../state/content/format';
 import { splitTitle } from '../../state/content/scenarios';
+import { plainText } from '../../state/node-marks';
 
 type Deps = Pick<App, 'run' | 'ui' | 'guide'>;
 
@@ -65,8 +66,8 @@ function stepOf({ run, ui, guide }: Deps): Slide['step'] {
   const { isLesson, step, steps, at, phase, scenario, trace, detour } = guide;
   if (!isLesson || !step || ui.place.page) return undefined;
   if (detour) {
-    const paragraphs = [detourText(run, detour)];
-    return { heading: whatIfTitle(run, detour.moves), paragraphs, hasPicture: true };
+    const paragraphs = [plainText(detourText(run, detour))];
+    return { heading: plainText(whatIfTitle(run, detour.moves)), paragraphs, hasPicture: true };
   }
   const { say, ask, quiz, recap, look, table, do: task } = step;
   const result = phase === 'over' && trace?.ending !== 'skipped' && task?.done;

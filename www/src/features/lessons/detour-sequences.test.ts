@@ -11,6 +11,7 @@ import type { Command } from '../../engine/actions';
 import { hasLeft, isOneSide, isolatedNodes } from '../../engine/members';
 import { LESSONS } from '../../state/content/lessons';
 import { ALL_FAULTS, controlsFor, FAULTS } from '../../state/faults';
+import { plainText } from '../../state/node-marks';
 import { detourOffers, takeOffer } from './detour';
 import { judgeDetour, showsRing } from './detour.test-support';
 import { openLesson } from './lesson.test-support';
@@ -184,7 +185,7 @@ async function flawsOfSequence(seed: number): Promise<string[]> {
       }
       await settle();
       const { text, witness, flaws } = judgeDetour(app, moves.at(-1).at_ms);
-      const title = whatIfTitle(run, detour.moves);
+      const title = plainText(whatIfTitle(run, detour.moves));
       flaws.push(...titleFlaws(witness, title, moves));
       if (flaws.length > 0) return [story.join('; '), `${title} ${text}`, ...flaws];
     }

@@ -7,6 +7,7 @@ import { whatIfTitle } from '../../account/title';
 import { isolatedNodes } from '../../engine/members';
 import { LESSONS } from '../../state/content/lessons';
 import { FAULTS } from '../../state/faults';
+import { plainText } from '../../state/node-marks';
 import { clickOn } from '../../state/ways';
 import { judgeDetour, showsRing } from './detour.test-support';
 import { openLesson } from './lesson.test-support';
@@ -66,7 +67,7 @@ async function detour(app, { kind, node }, request, before) {
   const title = `What if ${node} ${TITLES[kind]}?`;
   // A node that joins after a cut is on neither side of it.
   const isBridged = kind === 'cut' && run.snap.ring.nodes.length > others.length + 1;
-  expect(whatIfTitle(run, guide.detour.moves), where).toBe(
+  expect(plainText(whatIfTitle(run, guide.detour.moves)), where).toBe(
     isBridged ? 'What if the network splits?' : title,
   );
   const { state } = now.nodes.find(({ name }) => name === node);

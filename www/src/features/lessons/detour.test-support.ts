@@ -9,6 +9,7 @@ import { type Command, ROUNDING_MS } from '../../engine/actions';
 import type { App } from '../../state/app';
 import type { Step } from '../../state/content/format';
 import type { OpenDetour } from '../../state/guide/state';
+import { plainText } from '../../state/node-marks';
 import { detourOffers, takeOffer } from './detour';
 import { openLesson } from './lesson.test-support';
 
@@ -29,7 +30,7 @@ export async function playing(number: number, step: number, at_ms?: number) {
   const detour = () => guide.detour as OpenDetour;
   const settle = async (): Promise<string> => {
     if (detour().isRunning) await detour().next();
-    return detourText(run, detour());
+    return plainText(detourText(run, detour()));
   };
   const offers = () => detourOffers(app, detour());
   /** Clicks a button, and returns once its first commands are in the run. */
@@ -48,7 +49,7 @@ export async function playing(number: number, step: number, at_ms?: number) {
     start,
     act: (command: Command) => actions.act(command).then(settle),
     labels: () => offers().map(({ label }) => label),
-    title: () => whatIfTitle(run, detour().moves),
+    title: () => plainText(whatIfTitle(run, detour().moves)),
     async press(label: string): Promise<string> {
       const { taken } = await start(label);
       await settle();
@@ -67,7 +68,7 @@ export function judgeDetour(
   moved_ms: number,
 ) {
   const detour = guide.detour as OpenDetour;
-  const text = detourText(run, detour);
+  const text = plainText(detourText(run, detour));
   const witness = new Witness({
     scenario: run.kept,
     moved_ms,

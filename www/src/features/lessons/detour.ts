@@ -8,7 +8,7 @@ import { detourFacts, detourText } from '../../account/what-if';
 import { tied } from '../../state/content/format';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import type { OpenDetour } from '../../state/guide/state';
-import { withNodeTags } from '../../ui/node-tag';
+import { withDiscs } from '../../ui/node-tag';
 import { repairOffers } from './detour-repairs';
 import { type Offer, requestOffers } from './detour-requests';
 import type { Deps } from './panel';
@@ -39,13 +39,13 @@ export async function takeOffer(
 }
 
 export function detourQuestion({ run }: Deps, detour: OpenDetour): TemplateResult {
-  return html`<h2 class="question" data-announce>${withNodeTags(run, whatIfTitle(run, detour.moves))}</h2>`;
+  return html`<h2 class="question" data-announce>${withDiscs(run, whatIfTitle(run, detour.moves))}</h2>`;
 }
 
 export function detourAccount({ run }: Deps, detour: OpenDetour): unknown {
   const text = detourText(run, detour);
   const account = html`<p class="told" data-testid="account" data-announce ${ref(revealed)}
-    >${withNodeTags(run, tied(text))}</p>`;
+    >${withDiscs(run, tied(text))}</p>`;
   return keyed(text, account);
 }
 

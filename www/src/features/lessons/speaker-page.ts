@@ -10,6 +10,7 @@ import { lectureAfter, lessonOf } from '../../state/content/lessons';
 import { actionFor } from '../../state/keys';
 import { endsPart } from '../../state/lecture';
 import { isInShortLecture, slideOfLecture } from '../../state/lecture-place';
+import { plainText } from '../../state/node-marks';
 import { presenterKeys } from '../../state/presenter-keys';
 import { typedNumber } from '../../state/typed-number';
 import { clickBack, clickOn } from '../../state/ways';
@@ -99,7 +100,7 @@ function onScreen(app: Deps, step: Step): TemplateResult {
   const [{ detour }, slide] = [app.guide, slideOfLecture(app)];
   if (slide && !detour) return html`<p class="now">The lecture’s ${slide}.</p>`;
   if (detour)
-    return html`<h2>${whatIfTitle(app.run, detour.moves)}</h2><p class="now">${detourText(app.run, detour)}</p>`;
+    return html`<h2>${plainText(whatIfTitle(app.run, detour.moves))}</h2><p class="now">${plainText(detourText(app.run, detour))}</p>`;
   return html`<p class="now">${plain(step.say)}</p>${recap(step)}
     ${question(app, step)} ${task(step)}`;
 }
