@@ -69,12 +69,11 @@ export function apiTests(folder, run) {
 
   test('released runs of the shop keep their digests while their outcomes are counted', async () => {
     const { simulate } = await load('sim');
-    const runs = ['68ead2f', 'f505fc1', '31ccc51', '8a4de52', 'b383f9d', '0826de5'].flatMap(
-      (commit) => {
-        const file = inRoot(`tests/fixtures/released/shop-runs-${commit}.jsonl`);
-        return readFileSync(file, 'utf8').trim().split('\n').map(JSON.parse);
-      },
-    );
+    const releases = ['68ead2f', 'f505fc1', '31ccc51', '8a4de52', 'b383f9d', '0826de5', '906b491'];
+    const runs = releases.flatMap((commit) => {
+      const file = inRoot(`tests/fixtures/released/shop-runs-${commit}.jsonl`);
+      return readFileSync(file, 'utf8').trim().split('\n').map(JSON.parse);
+    });
     for (const { scenario, digest } of runs) {
       const sim = await simulate(scenario);
       sim.seek(20_000);

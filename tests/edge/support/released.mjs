@@ -5,7 +5,7 @@ import { existsSync, mkdirSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { inRoot, root } from '../../../tools/lib/paths.mjs';
 
-const RELEASED_COMMIT = '0826de50';
+const RELEASED_COMMIT = '906b4919';
 
 /** Returns the program's path. */
 export const releasedProgram = (commit = RELEASED_COMMIT) =>

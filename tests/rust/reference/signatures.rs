@@ -13,7 +13,7 @@ use std::sync::LazyLock;
 
 use serde_json::Value;
 
-const RELEASED_COMMIT: &str = "0826de50";
+const RELEASED_COMMIT: &str = "906b4919";
 /// The module `wasm` is compiled only for this target.
 const WASM: &str = "wasm32-unknown-unknown";
 
