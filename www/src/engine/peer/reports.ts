@@ -94,7 +94,9 @@ export class Reports {
   #activeAt = performance.now();
   /** The nodes to which the observer had a socket at its last poll. */
   #sockets: number[] = [];
-  #gossip: GossipListener | undefined;
+  readonly #gossip = new Map<string, GossipListener>();
+  /** How often each node has been asked about gossip. */
+  readonly #gossipTurns = new WeakMap<Observed, number>();
   #isQuiet = false;
   #isStopped = false;
 
@@ -147,9 +149,13 @@ export class Reports {
     return this.isRemote && !isOnLoopback(this.#link);
   }
 
-  /** Gossip never rests, so the ring does not count as quiet while it has a listener. */
-  listenToGossip(listener: GossipListener | undefined): void {
-    this.#gossip = listener;
+  /**
+   * Replaces the listener of a slot. Gossip never rests, so the ring does not count as quiet while
+   * it has a listener.
+   */
+  listenToGossip(listener: GossipListener | undefined, slot = 'picture'): void {
+    if (listener) this.#gossip.set(slot, listener);
+    else this.#gossip.delete(slot);
     this.#wake();
   }
 
@@ -206,7 +212,7 @@ export class Reports {
       return;
     }
     if (!document.hidden) this.#pollAll();
-    this.#isQuiet = !this.#gossip && performance.now() > this.#activeAt + QUIET_MS;
+    this.#isQuiet = this.#gossip.size === 0 && performance.now() > this.#activeAt + QUIET_MS;
     const quietMs = QUIET_POLL_MS[this.isRemote ? 'remote' : 'local'];
     const ms = Math.max(this.intervalMs, this.#isQuiet ? quietMs : 0);
     this.#timer = setTimeout(this.#tick, ms);
@@ -274,7 +280,7 @@ export class Reports {
     this.nodes.set(id, observed);
     const { incarnation, node } = observed.report ?? {};
     const cursor = { incarnation, fromEvent: node?.next_event, viewDigest: node?.view_digest };
-    const [askedAt, listener] = [performance.now(), this.#gossip];
+    const [askedAt, listener] = [performance.now(), this.#nextListener(observed)];
     const poll: Promise<void> = this.call(
       id,
       'report',
@@ -295,6 +301,13 @@ export class Reports {
       });
     this.#polls.set(id, poll);
     return poll;
+  }
+
+  /** A poll asks about one node's heartbeat, so several listeners take turns. */
+  #nextListener(observed: Observed): GossipListener | undefined {
+    const turn = this.#gossipTurns.get(observed) ?? 0;
+    this.#gossipTurns.set(observed, turn + 1);
+    return [...this.#gossip.values()][turn % this.#gossip.size];
   }
 
   /**

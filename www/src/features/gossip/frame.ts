@@ -1,8 +1,8 @@
 /** One still picture of a spread. The drawing, the counts and the sentence are all made from it. */
 
 import type { GossipEvent, GossipRules } from '../../engine/types';
+import type { Knowledge, Means } from '../../state/gossip-knowledge';
 import type { Absence, Faults, GossipNode } from '../../state/shop/gossip';
-import type { Knowledge, Means } from './knowledge';
 import type { Spread, SpreadKind } from './spread';
 
 export interface NodeFrame extends GossipNode {

@@ -9,10 +9,10 @@
  */
 
 import type { GossipEvent, GossipRules } from '../../engine/types';
+import { Knowledge } from '../../state/gossip-knowledge';
 import type { GossipEntry, GossipNode, Recording, Topic } from '../../state/shop/gossip';
 import type { GossipRing } from '../../ui/shop/gossip-ring';
 import { type Frame, frameOf, isComplete } from './frame';
-import { Knowledge } from './knowledge';
 import { Spread } from './spread';
 
 export const SECOND_MS = 1_000;

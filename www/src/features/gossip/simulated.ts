@@ -3,13 +3,13 @@
 import { changesMembership, ROUNDING_MS } from '../../engine/actions';
 import { hasLeft } from '../../engine/members';
 import type { Question } from '../../engine/protocol';
-import type { GossipFaults, GossipTrace } from '../../engine/types';
+import type { GossipTrace } from '../../engine/types';
 import type { App } from '../../state/app';
 import {
   areSameFaults,
   type Batch,
+  entriesOf,
   type Faults,
-  type GossipEntry,
   type GossipNode,
   type Recording,
   type Topic,
@@ -74,17 +74,13 @@ export class SimulatedGossip implements GossipRing {
         script === run.kept ? undefined : ['traceGossip', about, start_ms];
       script = run.kept;
       const { rules, ...trace } = await this.#replay(start, to_ms);
-      // At one instant, a restart precedes the node's first step.
-      const all: GossipEntry[] = [...trace.faults.map((it) => this.#faults(it)), ...trace.events];
-      const entries = all
-        .sort((a, b) => a.at_ms - b.at_ms)
-        .filter((entry) => {
-          if (start && entry.at_ms < last.to_ms - ROUNDING_MS) return false;
-          if (entry.kind !== 'faults') return true;
-          const isChange = !areSameFaults(faults, entry);
-          faults = entry;
-          return isChange;
-        });
+      const entries = entriesOf(trace, run.frame.nodes).filter((entry) => {
+        if (start && entry.at_ms < last.to_ms - ROUNDING_MS) return false;
+        if (entry.kind !== 'faults') return true;
+        const isChange = !areSameFaults(faults, entry);
+        faults = entry;
+        return isChange;
+      });
       last = { entries: [], to_ms, rules, hasEnded: to_ms >= run.frame.until };
       return { ...last, entries };
     };
@@ -104,14 +100,5 @@ export class SimulatedGossip implements GossipRing {
   async #replay(start: Question | undefined, to_ms: number): Promise<GossipTrace> {
     const { result } = await this.app.session.ask('replay', { slot: 'gossip', start, to_ms });
     return result === undefined ? this.#replay(undefined, to_ms) : (result as GossipTrace);
-  }
-
-  #faults({ at_ms, machines, cuts }: GossipFaults): Faults {
-    const states = Array.from(
-      { length: this.app.run.frame.nodes },
-      (_, node) => machines[node] ?? 'left',
-    );
-    const down = states.flatMap((state, node) => (state === 'up' ? [] : [[node, state]]));
-    return { kind: 'faults', at_ms, cuts, down: Object.fromEntries(down) };
   }
 }

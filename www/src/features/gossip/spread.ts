@@ -1,8 +1,8 @@
 /** One piece of news on its way: a heartbeat, a join or a removal, and who has heard it. */
 
 import type { GossipEvent, Heartbeat } from '../../engine/types';
+import type { Knowledge } from '../../state/gossip-knowledge';
 import { type Faults, type GossipEntry, isNewer } from '../../state/shop/gossip';
-import type { Knowledge } from './knowledge';
 
 /** `fault` follows a heartbeat too, but in real time, and until the suspicions have settled. */
 export type SpreadKind = 'heartbeat' | 'fault' | 'join' | 'leave';

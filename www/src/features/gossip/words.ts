@@ -1,6 +1,7 @@
 /** The sentence, the count and the legend of a frame. */
 
 import { listed } from '../../../shared/prose.ts';
+import type { Means } from '../../state/gossip-knowledge';
 import type { Absence } from '../../state/shop/gossip';
 import { count, duration } from '../../state/text';
 import { clause } from '../../ui/node-groups';
@@ -13,7 +14,6 @@ import {
   type NodeFrame,
   suspecting,
 } from './frame';
-import type { Means } from './knowledge';
 
 const ABSENCES: Record<Absence, [string, string]> = {
   crashed: ['is down', 'are down'],

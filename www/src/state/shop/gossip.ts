@@ -1,6 +1,13 @@
 /** What simulated and real rings record for the picture of gossip. Nodes are given by their ids. */
 
-import type { Cut, GossipEvent, GossipRules, Heartbeat } from '../../engine/types';
+import type {
+  Cut,
+  GossipEvent,
+  GossipFaults,
+  GossipRules,
+  GossipTrace,
+  Heartbeat,
+} from '../../engine/types';
 
 /** What the picture follows: a node's heartbeat in the present, or the replay of earlier news. */
 export interface Topic {
@@ -65,3 +72,14 @@ export const isNewer = (one: Heartbeat, other: Heartbeat): boolean =>
 
 export const areSameFaults = (one: Faults | undefined, other: Faults): boolean =>
   JSON.stringify([one?.down, one?.cuts]) === JSON.stringify([other.down, other.cuts]);
+
+/** Returns a simulated ring's record in the order of time. `nodes` is the size of the ring. */
+export function entriesOf(trace: Omit<GossipTrace, 'rules'>, nodes: number): GossipEntry[] {
+  const faultsOf = ({ at_ms, machines, cuts }: GossipFaults): Faults => {
+    const states = Array.from({ length: nodes }, (_, node) => machines[node] ?? 'left');
+    const down = states.flatMap((state, node) => (state === 'up' ? [] : [[node, state]]));
+    return { kind: 'faults', at_ms, cuts, down: Object.fromEntries(down) };
+  };
+  // At one instant, a restart precedes the node's first step.
+  return [...trace.faults.map(faultsOf), ...trace.events].sort((a, b) => a.at_ms - b.at_ms);
+}

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
-import type { Absence } from '../../state/shop/gossip';
-import { Knowledge } from './knowledge';
+import { Knowledge } from './gossip-knowledge';
+import type { Absence } from './shop/gossip';
 
 /** Node 0 is followed. It has counted to 9, but has told nobody more than 8. */
 function afterGossip(): Knowledge {

@@ -1,7 +1,7 @@
 /** What each node knows about the followed node, after the entries that have been applied. */
 
-import type { GossipEvent, Heartbeat } from '../../engine/types';
-import { type Faults, type GossipEntry, isNewer, NO_HEARTBEAT } from '../../state/shop/gossip';
+import type { GossipEvent, Heartbeat } from '../engine/types';
+import { type Faults, type GossipEntry, isNewer, NO_HEARTBEAT } from './shop/gossip';
 
 /** How news has reached a node. `message` is any other, or one whose sender has no record of it. */
 export type Means = 'gossip' | 'greeting' | 'probe' | 'message' | 'command' | 'unrecorded';
@@ -15,6 +15,8 @@ export class Knowledge {
   /** The event that has brought each node its newest heartbeat. */
   readonly heartbeats = new Map<number, GossipEvent>();
   readonly suspicions = new Map<number, GossipEvent>();
+  /** The event that has ended each node's suspicion, since the followed node last went down. */
+  readonly trusts = new Map<number, GossipEvent>();
   faults: Faults = { kind: 'faults', at_ms: Number.NEGATIVE_INFINITY, down: {}, cuts: [] };
   readonly #greetings = new Set<string>();
   /** The followed node's present incarnation is at least this. */
@@ -29,9 +31,9 @@ export class Knowledge {
   apply(entry: GossipEntry): void {
     if (entry.kind === 'faults') this.#setFaults(entry);
     else if (entry.kind === 'heartbeat') this.#addHeartbeat(entry);
-    else if (entry.kind === 'suspect') this.suspicions.set(entry.node, entry);
+    else if (entry.kind === 'suspect') this.#addSuspicion(entry);
     else if (entry.kind === 'greeting') this.#addGreeting(entry);
-    else this.suspicions.delete(entry.node);
+    else this.#endSuspicion(entry);
   }
 
   /** A node that is down may have a number that it never sent, so it does not count. */
@@ -84,7 +86,20 @@ export class Knowledge {
     this.#incarnation = Math.max(this.#incarnation, event.heartbeat.incarnation);
   }
 
+  #addSuspicion(event: GossipEvent): void {
+    this.suspicions.set(event.node, event);
+    this.trusts.delete(event.node);
+  }
+
+  /** A node that restarts forgets its suspicion, and nothing has told it. */
+  #endSuspicion(event: GossipEvent): void {
+    this.suspicions.delete(event.node);
+    if (event.kind === 'trust' && event.by) this.trusts.set(event.node, event);
+    else this.trusts.delete(event.node);
+  }
+
   #setFaults(faults: Faults): void {
+    if (!this.isDown && this.about in faults.down) this.trusts.clear();
     // A restart is shown before its first heartbeat.
     if (this.faults.down[this.about] === 'crashed' && !(this.about in faults.down))
       this.#incarnation = Math.max(this.#incarnation, this.newest().incarnation + 1);
@@ -93,6 +108,7 @@ export class Knowledge {
       if (absence !== 'crashed') continue;
       this.heartbeats.delete(Number(node));
       this.suspicions.delete(Number(node));
+      this.trusts.delete(Number(node));
     }
   }
 
