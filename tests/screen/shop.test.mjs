@@ -7,6 +7,7 @@ import { slowDeviceText } from '../../www/src/features/live/shop-widgets';
 import { routeOf } from '../../www/src/live/observing/sample';
 import { transportsOf } from '../../www/src/live/observing/transports';
 import { isTellable } from '../../www/src/live/observing/write-story';
+import { plainText } from '../../www/src/state/node-marks';
 import { reason } from '../../www/src/ui/shop/health-words';
 import { incidentSteps } from '../../www/src/ui/shop/incident-steps';
 import { loadModule } from '../stack/world.mjs';
@@ -225,7 +226,7 @@ test.each(SEEDS)('drawn and followed requests are what the nodes did (seed %i)',
 
     expect(await one.run('follow', () => ring.follower.follow())).toBeUndefined();
     const { write, steps } = ring.follower.story;
-    const text = steps.map((step) => step.text).join(' ');
+    const text = plainText(steps.map((step) => step.text).join(' '));
     const stored = (node) =>
       fromJournal(world.machine(node), (it) => it.report(write.key, 0, '').key);
     const replicas = stored('A').replicas.map((id) => ring.reports.names.get(id));

@@ -3,6 +3,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { rankOf } from '../../www/src/live/observing/follower';
 import { SavedChanges } from '../../www/src/live/observing/saved-changes';
+import { plainText } from '../../www/src/state/node-marks';
 import { EAST_CUT_OFF } from '../../www/src/state/shop.test-support';
 import { loadModule } from '../stack/world.mjs';
 import { down, EAST, fromJournal, press, shown, withShop } from './shop.mjs';
@@ -36,7 +37,7 @@ test('the count and the followed write agree with where the carts are stored', (
       const { steps, write } = ring.follower.story;
       await one.run('close', () => ring.follower.close());
       expect(write.value).not.toBe('');
-      return steps.at(-1).text;
+      return plainText(steps.at(-1).text);
     };
     const expectSaved = async () => {
       expect(await ending()).toMatch(

@@ -2,7 +2,7 @@
 
 import type { About, OpView } from '../engine/types';
 import type { App } from '../state/app';
-import { accountOf } from './account';
+import { markedAccountOf } from './account';
 import { factsOf } from './facts';
 
 type Deps = Pick<App, 'run' | 'session'>;
@@ -26,5 +26,5 @@ export async function accountAbout(
   const ask = { key, node: -1, spots: [], marksFrom: run.marksFrom, questions: {} };
   const snap = await session.ask('snapshot', ask);
   const latest = snap.ops.find(({ id }) => id === name) ?? request;
-  return { text: accountOf(factsOf(run, snap, { request: latest })), at_ms: snap.now };
+  return { text: markedAccountOf(factsOf(run, snap, { request: latest })), at_ms: snap.now };
 }

@@ -10,6 +10,7 @@ import { growth } from '../features/shop/scaling';
 import { summaryOf } from '../features/shop/summary';
 import { openedShop } from '../features/shop/test-support';
 import { Storyteller } from '../features/stories/stories';
+import { plainText } from '../state/node-marks';
 import { TO_SHOP } from '../state/place';
 import { SHOP } from '../state/shop/scenario';
 import { kill } from '../state/shop.test-support';
@@ -296,7 +297,7 @@ test('a what-if in question 3 is kept from the class, and returns to question 3'
   await actions.act(kill('H'));
   expect(slideOf(app)).toMatchObject({ story: undefined, unshared: expect.any(String) });
   await ui.stories.player.approach(ui.stories.story.steps.length - 1);
-  expect(ui.stories.story.title).toBe('What if H is down?');
+  expect(plainText(ui.stories.story.title)).toBe('What if H is down?');
   await ui.stories.player.move(1);
   expect([state(), label(), run.kept, ui.teaching.question.answer]).toEqual([
     `write answered ${Math.round(now / 1000)} EF`,

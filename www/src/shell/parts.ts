@@ -14,6 +14,7 @@ import { Tools } from '../features/ring/tools';
 import { TimeBar } from '../features/timeline/time';
 import type { App } from '../state/app';
 import { chooseLayout, isLearn } from '../state/layout';
+import { plainText } from '../state/node-marks';
 import type { LayoutName } from '../state/place';
 import { isShop } from '../state/shop/scenario';
 import { tabMemory } from '../state/tab-memory';
@@ -186,7 +187,9 @@ export class Parts {
     void host.updateComplete.then(() => reveal(host.renderRoot.querySelector('.because')));
     const first = why?.sentences[0] ?? why?.story?.steps.at(-1);
     announcer.say(
-      [why?.account?.text, first?.text ?? 'No event explains this yet.'].join(' ').trim(),
+      [plainText(why?.account?.text ?? ''), first?.text ?? 'No event explains this yet.']
+        .join(' ')
+        .trim(),
     );
   }
 

@@ -1,7 +1,9 @@
 /** The sentence of a story's step, and the buttons that move through it. `story.css` styles it. */
 
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
+import type { RunView } from '../state/run-store';
 import type { UiState } from '../state/ui-state';
+import { withDiscs } from './node-tag';
 import { withTerms } from './terms';
 
 export interface StoryPosition {
@@ -28,13 +30,13 @@ function markTerms(text: string): string {
 }
 
 export function storyCaption(
-  ui: UiState,
+  { run, ui }: { run: RunView; ui: UiState },
   { text, at, length, move, close }: StoryPosition,
 ): TemplateResult {
   const isLast = at === length - 1;
   const next = () => (isLast ? close() : move(1));
   return html`<section class="story-caption" aria-label="Step">
-    <p data-testid="sentence" data-announce>${withTerms(ui, markTerms(text))}</p>
+    <p data-testid="sentence" data-announce>${withTerms(ui, markTerms(text), nothing, (part) => withDiscs(run, part))}</p>
     <span class="story-count">${at + 1} of ${length}</span>
     <button class="btn" aria-label="Previous step" title="Previous step (Page Up)" aria-disabled=${at === 0}
       @click=${() => move(-1)}>‹</button>

@@ -13,8 +13,13 @@ const opened = new WeakMap<UiState, { text: string; entry: Entry }>();
 
 const show = (element?: Element): void => void requestAnimationFrame(() => reveal(element));
 
-/** `after` follows the text on its line, before any definition. */
-export function withTerms(ui: UiState, text: string, after: unknown = nothing): TemplateResult {
+/** `after` follows the text on its line, before any definition. `draw` renders what is no term. */
+export function withTerms(
+  ui: UiState,
+  text: string,
+  after: unknown = nothing,
+  draw = (part: string): unknown => part,
+): TemplateResult {
   const current = opened.get(ui);
   const open = current?.text === text ? current.entry : undefined;
   const term = (name: string, shown: string) => {
@@ -37,7 +42,7 @@ export function withTerms(ui: UiState, text: string, after: unknown = nothing): 
   // Splitting yields the plain text, the term and its shown text, in turns.
   const parts = text.split(TERM);
   const rendered = parts.map((part = '', i) => {
-    if (i % 3 === 0) return tied(part);
+    if (i % 3 === 0) return draw(tied(part));
     return i % 3 === 1 ? term(part, parts[i + 1] ?? part) : nothing;
   });
   return html`${rendered}${after}${open ? definition(ui, open) : nothing}`;

@@ -5,6 +5,7 @@ import type { About, Sentence } from '../../engine/types';
 import type { App } from '../../state/app';
 import { seconds } from '../../state/text';
 import { sameAbout } from '../../state/why';
+import { withDiscs } from '../../ui/node-tag';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
@@ -27,7 +28,7 @@ export function answer(app: Deps): TemplateResult | typeof nothing {
   const { sentences, cut_short, what, story, account } = why;
   const steps = (story?.steps ?? []).map(
     ({ at_ms, text }, i) => html`<li><button title="Show this step on the ring"
-      @click=${() => story?.show(i)}><time>${seconds(at_ms)}</time> <span>${text}</span></button></li>`,
+      @click=${() => story?.show(i)}><time>${seconds(at_ms)}</time> <span>${withDiscs(app.run, text)}</span></button></li>`,
   );
   // After a chain of events, only the story's last step is new: it names the cause.
   const rows = [
@@ -37,7 +38,7 @@ export function answer(app: Deps): TemplateResult | typeof nothing {
   const nothingLeft = html`<p class="note">No event explains this yet.</p>`;
   return html`<section class="because" aria-label="Why">
     <h3>Why ${what}?<button class="link" @click=${() => app.ui.closeWhy()}>Close</button></h3>
-    ${account ? html`<p class="account" data-testid="account">At <time>${seconds(account.at_ms)}</time> s: ${account.text}</p>` : nothing}
+    ${account ? html`<p class="account" data-testid="account">At <time>${seconds(account.at_ms)}</time> s: ${withDiscs(app.run, account.text)}</p>` : nothing}
     ${cut_short ? html`<p class="note">Earlier causes are not shown.</p>` : nothing}
     ${rows.length ? html`<ol aria-label="Why">${rows}</ol>` : nothingLeft}</section>`;
 }

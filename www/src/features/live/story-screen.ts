@@ -64,8 +64,7 @@ export class StoryScreen {
     const position = { at, text: steps[at]?.text ?? '', length: steps.length };
     return {
       look: 'in-story',
-      footer: () =>
-        storyCaption(this.ring.ui, { ...position, move: this.#move, close: this.close }),
+      footer: () => storyCaption(this.ring, { ...position, move: this.#move, close: this.close }),
       details: () => this.#side(),
     };
   }

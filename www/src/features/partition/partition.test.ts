@@ -1,4 +1,5 @@
 import { expect, test, vi } from 'vitest';
+import { plainText } from '../../state/node-marks';
 import { openApp } from '../../state/test-engine';
 import { PartitionFigure } from './partition';
 import { STEPS } from './steps';
@@ -20,8 +21,9 @@ async function opened() {
 
 test('each caption is true of the run, and of the same run under a strict quorum', async () => {
   const { app, figure } = await opened();
-  const captions = [figure.caption];
-  for (const _ of STEPS.slice(1)) captions.push(await figure.next().then(() => figure.caption));
+  const captions = [plainText(figure.caption)];
+  for (const _ of STEPS.slice(1))
+    captions.push(await figure.next().then(() => plainText(figure.caption)));
   expect(captions).toEqual(
     [
       /is on A, B and C\./,
@@ -50,10 +52,10 @@ test('after a command of the reader’s own, the figure gives an account until i
   await figure.next();
   await app.actions.command({ crash: { node: 'C' } });
   await expect
-    .poll(() => figure.caption, { timeout: 30_000 })
+    .poll(() => plainText(figure.caption), { timeout: 30_000 })
     .toMatch(
       /^Laptop’s write succeeded\. C stores it, and D and E keep hints for A and B\. C is down\. No reachable replica has it/,
     );
   await figure.open();
-  expect(figure.caption).toContain('is on A, B and C');
+  expect(plainText(figure.caption)).toContain('is on A, B and C');
 });

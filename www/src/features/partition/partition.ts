@@ -1,7 +1,7 @@
 /** The article's figure of a network partition, which the reader works with one button. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { accountOf } from '../../account/account';
+import { markedAccountOf } from '../../account/account';
 import { nodeOf } from '../../engine/actions';
 import { Cart } from '../../narrator/cart';
 import { CartOutlook } from '../../narrator/cart-outlook';
@@ -9,7 +9,7 @@ import type { App } from '../../state/app';
 import { CART, type ScenarioJson } from '../../state/content/scenarios';
 import { OWN } from '../../state/content/subject';
 import { mainButton } from '../../ui/main-button';
-import { withNodeTags } from '../../ui/node-tag';
+import { withDiscs } from '../../ui/node-tag';
 import { SCENARIO, STEPS } from './steps';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
@@ -72,7 +72,7 @@ export class PartitionFigure {
     if (!cart?.view || this.#isPaused || !this.#ahead.isAtRest) return '';
     const [request] = cart.shown;
     const node = nodeOf(cart.snap.actions.at(-1) ?? { nodes: [], others: [] }) || undefined;
-    return accountOf(cart.facts(request, { node, outlook: this.#ahead.current }));
+    return markedAccountOf(cart.facts(request, { node, outlook: this.#ahead.current }));
   }
 
   async next(): Promise<void> {
@@ -119,7 +119,7 @@ export class PartitionFigure {
 
   template(): TemplateResult {
     const { run, ui } = this.app;
-    const tagged = withNodeTags(run, this.caption);
+    const tagged = withDiscs(run, this.caption);
     const action = this.#isChanged ? undefined : STEPS[this.#at]?.action;
     const isBusy = !this.#isPaused && (this.#isChanged ? !this.#ahead.isAtRest : !this.#caption);
     const restart = () => isBusy || ui.guard(this.open());

@@ -5,6 +5,7 @@ import type { Command } from '../../engine/actions';
 import type { OpView } from '../../engine/types';
 import type { Cart } from '../../narrator/cart';
 import { CART, FIRST_MINUTE } from '../../state/content/scenarios';
+import { markNode, nodeList } from '../../state/node-marks';
 import { merged, valueText } from '../../state/text';
 
 const LAPTOP = { client: 'Laptop', key: CART, via: 'C' };
@@ -28,7 +29,7 @@ export interface Step {
 const latest = ({ shown }: Cart): OpView => shown[0] as OpView;
 function quorumOf(cart: Cart): string {
   const { answers, need } = latest(cart);
-  return listed(answers.slice(0, need).map(({ node }) => node));
+  return nodeList(answers.slice(0, need).map(({ node }) => node));
 }
 const valuesOf = (cart: Cart): string =>
   listed(latest(cart).versions.map(({ value }) => `“${valueText(value)}”`));
@@ -42,12 +43,12 @@ const rewrite = (cart: Cart, ...added: string[]): Command => {
 export const STEPS: readonly Step[] = [
   {
     caption: (cart) =>
-      `Ann’s cart is on ${listed(cart.replicas)}. Her laptop uses ${LAPTOP.via}, and her phone uses ${PHONE.via}.`,
+      `Ann’s cart is on ${nodeList(cart.replicas)}. Her laptop uses ${markNode(LAPTOP.via)}, and her phone uses ${markNode(PHONE.via)}.`,
     action: { label: 'Split the network', command: () => ({ cut: SIDES }) },
   },
   {
     caption: () =>
-      `${listed(SIDES.from)} cannot reach ${listed(SIDES.to)}. The laptop’s side has only one of the three replicas.`,
+      `${nodeList(SIDES.from)} cannot reach ${nodeList(SIDES.to)}. The laptop’s side has only one of the three replicas.`,
     action: {
       label: 'Laptop: remove eggs',
       command: () => ({ put: { ...LAPTOP, context: 'start', value: 'milk' } }),
@@ -71,7 +72,7 @@ export const STEPS: readonly Step[] = [
   {
     meanwhile: 'The nodes find each other again, and each fallback node hands its hint over.',
     caption: (cart) =>
-      `The hints are delivered. Neither version supersedes the other, so ${listed(cart.replicas.filter(cart.isCurrent))} keep both, as siblings.`,
+      `The hints are delivered. Neither version supersedes the other, so ${nodeList(cart.replicas.filter(cart.isCurrent))} keep both, as siblings.`,
     action: { label: 'Phone: read again', command: () => ({ get: PHONE }) },
   },
   {

@@ -1,6 +1,7 @@
 /** What a story shows of two versions, under each versioning. */
 
 import { expect, test } from 'vitest';
+import { plainText } from '../../state/node-marks';
 import { whyConcurrent } from './clocks';
 import { shopAfter } from './test-support';
 
@@ -31,13 +32,15 @@ async function comparisonAfter(versioning: string, isSameNode: boolean) {
 test.each(['dotted', 'vector-clock'])('under %s, each clock is ahead in one entry', async (it) => {
   const { comparison, rows, one, other } = await comparisonAfter(it, false);
   expect(rows).toEqual(['“tea” [X:1] Y:0', '“jam” X:0 [Y:1]']);
-  expect(whyConcurrent(comparison)).toContain(`ahead at ${one}, and the other at ${other}`);
+  expect(plainText(whyConcurrent(comparison))).toContain(
+    `ahead at ${one}, and the other at ${other}`,
+  );
 });
 
 test('dotted siblings of one coordinator are told apart by their dots', async () => {
   const { comparison, rows } = await comparisonAfter('dotted', true);
   expect(rows).toEqual(['“tea” X:1 X:1 X:2', '“jam” [X:2] X:2 X:1']);
-  expect(whyConcurrent(comparison)).toContain('the other’s dot');
+  expect(plainText(whyConcurrent(comparison))).toContain('the other’s dot');
 });
 
 test('last write wins shows the timestamps, and marks the later', async () => {

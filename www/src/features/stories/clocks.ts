@@ -1,6 +1,7 @@
 /** Compares two versions as the ring's versioning does: by their clocks, dots or timestamps. */
 
 import type { TracedVersion } from '../../engine/types';
+import { markNode } from '../../state/node-marks';
 import { distinct, type Facts } from './facts';
 import type { Comparison } from './story';
 import { wordsOf } from './words';
@@ -69,7 +70,7 @@ export function comparisonOf(facts: Facts, versions: readonly number[]): Compari
 /** Says what makes two versions concurrent, as a clause. */
 export function whyConcurrent({ rows }: Comparison): string {
   const [one, other] = rows.map(({ entries }) => entries.find(({ isAhead }) => isAhead)?.text);
-  const actor = (entry = '') => entry.slice(0, entry.lastIndexOf(':'));
+  const actor = (entry = '') => markNode(entry.slice(0, entry.lastIndexOf(':')));
   if (one && other)
     return `one vector clock is ahead at ${actor(one)}, and the other at ${actor(other)}`;
   return rows[0]?.dot

@@ -1,6 +1,7 @@
 /** Which write is followed, and what its story says of a strict quorum. */
 
 import { expect, test } from 'vitest';
+import { plainText } from '../../state/node-marks';
 import { EAST_CUT_OFF, kill } from '../../state/shop.test-support';
 import { strictVerdict } from '../../state/strict-verdict';
 import { isBookmark } from './query';
@@ -32,7 +33,7 @@ test.each([
     for (const open of [() => stories.followWrite(), () => stories.anotherOffer().act()]) {
       await open();
       const { key, steps } = stories.story;
-      expect(steps.at(-1).text.slice(-ending.length)).toBe(ending);
+      expect(plainText(steps.at(-1).text).slice(-ending.length)).toBe(ending);
       const before = app.run.snap.key;
       expect(before.holders.filter(({ kind }) => kind === 'hint')).toEqual([]);
       await stories.player.move(steps.length - 1);

@@ -3,8 +3,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { KeyTrace, TracedChange } from '../../engine/types';
 import type { App } from '../../state/app';
+import { plainText } from '../../state/node-marks';
 import type { UiState } from '../../state/ui-state';
-import { nodeTag } from '../../ui/node-tag';
+import { nodeTag, withDiscs } from '../../ui/node-tag';
 import { elapsed } from '../../ui/shop/health-words';
 import { distinct, Facts } from './facts';
 import { Cancelled, Replayer } from './replayer';
@@ -136,7 +137,7 @@ export class HistoryView {
     };
     const mark = (change: TracedChange) =>
       html`<span class="copy-change copy-change-${change.reason}" .style=${`left:${x(change.at_ms)}%`}
-        title="${elapsed(change.at_ms)}: ${changeText(facts, [change])}">${REASONS[change.reason][0]}</span>`;
+        title="${elapsed(change.at_ms)}: ${plainText(changeText(facts, [change]))}">${REASONS[change.reason][0]}</span>`;
     const row = (name: unknown, ...parts: unknown[]) =>
       html`<span>${name}</span><div class="strip-track">${parts}<u .style=${`left:${x(run.frame.now)}%`}></u></div>`;
     const { strips } = history;
@@ -182,7 +183,7 @@ export class HistoryView {
     if (!facts || entries.length === 0) return nothing;
     return html`<details><summary>Latest changes</summary><ol>${entries.map(
       (group) =>
-        html`<li><time>${elapsed(group[0]?.at_ms ?? 0)}</time> ${changeText(facts, group)}</li>`,
+        html`<li><time>${elapsed(group[0]?.at_ms ?? 0)}</time> ${withDiscs(this.app.run, changeText(facts, group))}</li>`,
     )}</ol></details>`;
   }
 }

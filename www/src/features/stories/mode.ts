@@ -2,11 +2,12 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
+import { plainText } from '../../state/node-marks';
 import { isShop } from '../../state/shop/scenario';
 import { markIcon } from '../../ui/marks';
 import type { Overlay } from '../../ui/mode';
 import { partitionText } from '../../ui/node-groups';
-import { withNodeTags } from '../../ui/node-tag';
+import { withDiscs } from '../../ui/node-tag';
 import { quorumCards } from '../../ui/ring/quorum-cards';
 import type { GossipView } from '../../ui/shop/gossip-ring';
 import type { Offer } from '../../ui/shop/health-panel';
@@ -28,10 +29,10 @@ function side({ run, ui }: Deps, stories: Storyteller): TemplateResult | typeof 
   const back = ui.isPhone ? 'Back' : `Back to the ${isShop(run) ? 'shop' : 'run'}`;
   const toggle = ({ target }: Event) => stories.showHistory((target as HTMLDetailsElement).open);
   const history = html`<details @toggle=${toggle}><summary>History</summary>${stories.strips()}</details>`;
-  const title = story.branch ? withNodeTags(run, story.title) : story.title;
+  const title = withDiscs(run, story.title);
   const reality = html`<section class="story-reality" data-announce><h3>What really happened</h3>
-    <p>${step.reality}</p></section>`;
-  return html`<aside class="story-side" aria-label=${story.title}><h2>${title}</h2>
+    <p>${withDiscs(run, step.reality ?? '')}</p></section>`;
+  return html`<aside class="story-side" aria-label=${plainText(story.title)}><h2>${title}</h2>
     ${button({ label: back, act: stories.close }, 'story-exit')} ${button(stories.undoOffer() ?? stories.anotherOffer())}
     ${sides.length > 1 ? html`<p class="story-partition">${markIcon('cut')} ${partitionText(sides, zones)}</p>` : nothing}
     ${quorumCards(run, step.spotlight)} ${comparisonCards(step.comparison)}
@@ -39,11 +40,11 @@ function side({ run, ui }: Deps, stories: Storyteller): TemplateResult | typeof 
     ${step.reality ? reality : nothing} ${story.key && !story.branch ? history : nothing}</aside>`;
 }
 
-function caption({ ui }: Deps, stories: Storyteller): TemplateResult | typeof nothing {
+function caption(app: Deps, stories: Storyteller): TemplateResult | typeof nothing {
   const { story, step, at } = stories.player;
   if (!story || !step) return nothing;
-  const [move, close] = [(by: -1 | 1) => stories.move(by), () => ui.guard(stories.close())];
-  return storyCaption(ui, { text: step.text, at, length: story.steps.length, move, close });
+  const [move, close] = [(by: -1 | 1) => stories.move(by), () => app.ui.guard(stories.close())];
+  return storyCaption(app, { text: step.text, at, length: story.steps.length, move, close });
 }
 
 export const storyMode = (app: Deps, stories: Storyteller, gossip: GossipView): Overlay => ({

@@ -8,6 +8,7 @@ import { Sim } from '../../../pkg/dynamo_playground.js';
 import { FrameHead } from '../../../pkg/frame.js';
 import { keyFlaws, named, requestFlaws, truthOf } from '../../account/oracle.test-support';
 import type { Holder, LogEvent, OpView, Version } from '../../engine/types';
+import { plainText } from '../../state/node-marks';
 import type { Entry } from '../../state/shop/scenario';
 import { Claims, nameOf, nodesIn, valuesIn, valuesOf } from './claims.test-support';
 import { ARRIVALS } from './rest.test-support';
@@ -52,7 +53,8 @@ export class Oracle {
   }
 
   /** Checks the account with which a what-if ends, against every node's store. */
-  async checkAccount({ key }: Story, { at_ms, text, request }: Step): Promise<void> {
+  async checkAccount({ key }: Story, { at_ms, text: marked, request }: Step): Promise<void> {
+    const text = plainText(marked);
     const truthAt = (ms: number) => {
       this.sim.seek(ms);
       return truthOf((reader, ...args) => Reflect.get(this.sim, reader).apply(this.sim, args));
@@ -99,7 +101,8 @@ export class Oracle {
     const times = story.steps.map(({ at_ms }) => at_ms);
     expect(times).toEqual([...times].sort((a, b) => a - b));
     for (const step of story.steps.slice(first)) {
-      const { at_ms, text } = step;
+      const { at_ms } = step;
+      const text = plainText(step.text);
       this.#previous_ms = times.findLast((ms) => ms < at_ms) ?? at_ms;
       if (at_ms !== this.#at) [this.#at, this.#events] = [at_ms, undefined];
       this.sim.seek(at_ms);

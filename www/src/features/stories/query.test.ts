@@ -1,6 +1,7 @@
 /** A story in a link, and in a stored place. */
 
 import { expect, test } from 'vitest';
+import { plainText } from '../../state/node-marks';
 import { openRun, readRun, runOf, writeRun } from '../../state/share';
 import { EAST_CUT_OFF } from '../../state/shop.test-support';
 import { shopAfter } from './test-support';
@@ -25,7 +26,7 @@ test(
       await other.stories.reopen(link.story);
       expect(other.stories.story).toEqual(stories.story);
       expect([other.stories.text, other.app.run.frame.digest]).toEqual([
-        stories.story.steps[1].text,
+        plainText(stories.story.steps[1].text),
         app.run.frame.digest,
       ]);
     }

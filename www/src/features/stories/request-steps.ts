@@ -1,9 +1,10 @@
 /** The steps of one request: who was asked, who answered with what, and what the client got. */
 
 import type { TracedCall, TracedRequest } from '../../engine/types';
+import { markedError } from '../../state/node-marks';
 import { duration, isSilence } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
-import { affecting, OUTAGES } from './actions';
+import { affecting, blocking, OUTAGES } from './actions';
 import { distinct, endOf, type Facts } from './facts';
 import { inOrder, type Step, step } from './story';
 import { agree, groupsOf, list, sentences, wordsOf } from './words';
@@ -92,13 +93,18 @@ function answersOf(facts: Facts, read: TracedRequest): string {
   return `${clauses.join(', and ')}.`;
 }
 
-/** The client sees only that its own node is silent, although that may be waiting for a dead one. */
+/** The client sees only that its own node is silent, although that may be waiting for another. */
 function reasonOf(facts: Facts, request: TracedRequest): string {
   const { error, via, coordinator, forwards } = request;
   const awaited = coordinator ?? forwards.at(-1)?.node ?? null;
-  const isBlameless = !wasDown(facts, request, via) && wasDown(facts, request, awaited);
-  if (!isSilence(error) || !isBlameless || via === null || awaited === null)
-    return error.replace('only 0', 'no');
+  const { actions, names: all } = facts.moment;
+  const isBlameless =
+    via !== null &&
+    awaited !== null &&
+    !wasDown(facts, request, via) &&
+    blocking(actions, [via, awaited], [request.started_ms, endOf(request)]).length > 0;
+  if (!isSilence(error) || !isBlameless)
+    return markedError(error.replace('only 0', 'no'), all[via ?? -1]);
   const { names } = wordsOf(facts);
   return `${names(via)} never got the result from ${names(awaited)}`;
 }

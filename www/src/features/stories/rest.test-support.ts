@@ -4,6 +4,7 @@ import { expect } from 'vitest';
 import type { Sim } from '../../../pkg/dynamo_playground.js';
 import { FrameHead } from '../../../pkg/frame.js';
 import type { LogEvent } from '../../engine/types';
+import { plainText } from '../../state/node-marks';
 import { nameOf, nodesIn } from './claims.test-support';
 import type { Step, Story } from './story';
 import { textOf } from './test-support';
@@ -47,7 +48,7 @@ const versionOf = (copy: string): string => copy.slice(copy.indexOf('['));
 /** Each mechanism that the account names has brought the key to its nodes, from one of its senders. */
 function checkMechanisms(sim: Sim, key: string, fault_ms: number, account: Step): void {
   const claims = [
-    ...account.text.matchAll(
+    ...plainText(account.text).matchAll(
       /(handoff|Read repair|Anti-entropy) (?:updated|refilled) (.+?)(?: from (.+?))?(?: after [\d.]+ m?s)?\.(?: |$)/g,
     ),
   ];

@@ -1,6 +1,7 @@
 /** What stories say in known situations, and how the run moves while the user watches one. */
 
 import { expect, test } from 'vitest';
+import { plainText } from '../../state/node-marks';
 import { EAST_CUT_OFF, HALVES, kill, restart, STOP } from '../../state/shop.test-support';
 import { latestTopic } from './latest-topic';
 import { Oracle } from './oracle.test-support';
@@ -177,7 +178,9 @@ test(
     expect(textOf(write)).toMatch(
       /suspects that E has failed.*[FGH] stores a hinted replica .* reach E/s,
     );
-    expect(write.steps.at(-2).text).toMatch(/^E is down, so the fallback node . .* sloppy quorum/);
+    expect(plainText(write.steps.at(-2).text)).toMatch(
+      /^E is down, so the fallback node . .* sloppy quorum/,
+    );
     expect(textOf(write)).not.toMatch(/as (a|the) fallback node/);
     await app.playback.seek(write?.steps.at(-1)?.at_ms ?? 0);
     await run(restart('E'));

@@ -7,6 +7,7 @@ import type { App } from '../../state/app';
 import type { Ending } from '../../state/excursions';
 import { FAULTS } from '../../state/faults';
 import { isLearn } from '../../state/layout';
+import { plainText } from '../../state/node-marks';
 import { scriptUntil } from '../../state/runs';
 import type { Position, Topic } from '../../state/shop/gossip';
 import {
@@ -118,7 +119,8 @@ export class Storyteller implements Stories {
   }
 
   get text(): string | undefined {
-    return this.player.step?.text;
+    const { step } = this.player;
+    return step && plainText(step.text);
   }
 
   get exampleKind(): ExampleKind | undefined {

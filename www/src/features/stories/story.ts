@@ -23,6 +23,7 @@ export interface Comparison {
 export interface Step {
   /** The virtual time at which the sentence is true. */
   at_ms: number;
+  /** Its nodes are marked. */
   text: string;
   spotlight: Spotlight;
   comparison?: Comparison;

@@ -1,5 +1,6 @@
 /** For unit tests: a paused shop on the real simulator, with its stories. */
 
+import { plainText } from '../../state/node-marks';
 import { pausedShop } from '../../state/paused-shop.test-support';
 import type { Config } from '../../state/shop/scenario';
 import { Finder } from './finder';
@@ -8,7 +9,7 @@ import { Storyteller } from './stories';
 import { momentOf, type Story } from './story';
 
 export const textOf = (story: Pick<Story, 'steps'> | null): string =>
-  story?.steps.map(({ text }) => text).join('\n') ?? '';
+  story?.steps.map(({ text }) => plainText(text)).join('\n') ?? '';
 
 export const causeOf = (story?: Pick<Story, 'steps'> | null): string | undefined =>
   /(The causes?|What made this likelier): .*/.exec(textOf(story ?? null))?.[0];

@@ -4,7 +4,6 @@ import { clausesOf } from '../../account/title';
 import { ROUNDING_MS } from '../../engine/actions';
 import type { RunAction, TracedChange, TracedRequest } from '../../engine/types';
 import { changesOf, lastsAt } from '../../state/changes';
-import { plainText } from '../../state/node-marks';
 import { IDLE_MS } from '../../state/outlook/play';
 import { duration, shortened } from '../../state/text';
 import { distinct, endOf, type Facts } from './facts';
@@ -30,10 +29,7 @@ export function actionSteps(facts: Facts, actions: readonly RunAction[], rest_ms
       );
       const clauses = clausesOf(changesOf(all, [{ at_ms }]), names.length, isPartitioned);
       if (clauses.length === 0) return [];
-      return step(
-        at_ms,
-        `The real run’s next action applies here too: ${plainText(list(clauses))}.`,
-      );
+      return step(at_ms, `The real run’s next action applies here too: ${list(clauses)}.`);
     });
 }
 

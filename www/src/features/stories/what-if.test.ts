@@ -2,6 +2,7 @@
 
 import { expect, test, vi } from 'vitest';
 import { Rng } from '../../../shared/rng.ts';
+import { plainText } from '../../state/node-marks';
 import { runOf } from '../../state/share';
 import { HALVES, kill, restart } from '../../state/shop.test-support';
 import { Oracle } from './oracle.test-support';
@@ -256,7 +257,7 @@ test.each([
   const { app, stories, sequel } = await sloppyWrite(step);
   await app.actions.act(command);
   expect(sequel()).toMatch(expected);
-  expect(stories.story.steps.at(-1).reality).toMatch(
+  expect(plainText(stories.story.steps.at(-1).reality)).toMatch(
     /^(The shopper’s write succeeded without E and F. )?G stores (it|the newest version of the cart), and H and I keep hints until E and F return.$/,
   );
 });
@@ -286,15 +287,15 @@ test('faults add up, a step back undoes one, and a refused one changes nothing',
   await app.actions.act(restart('nobody'));
   expect(app.ui.notice).toContain('nobody');
   await Promise.all([app.actions.act(restart('E')), app.actions.act(isolate('H'))]);
-  expect(stories.story.title).toBe('What if E returns, I is down and H is cut off?');
+  expect(plainText(stories.story.title)).toBe('What if E returns, I is down and H is cut off?');
   expect(app.run.snap.health.health.outstanding.down).toEqual(['F', 'I']);
   await player.move(-1);
-  expect([stories.story.title, app.run.snap.ring.cuts]).toEqual([
+  expect([plainText(stories.story.title), app.run.snap.ring.cuts]).toEqual([
     'What if E returns and I is down?',
     [],
   ]);
   for (const node of 'AB') await app.actions.act(kill(node));
-  expect(stories.story.title).toBe('What if E returns and I, A and B are down?');
+  expect(plainText(stories.story.title)).toBe('What if E returns and I, A and B are down?');
   for (const node of 'CDJKL') await app.actions.act(kill(node));
   expect(app.ui.notice).toMatch(/at most 8 faults/);
   await stories.undoOffer().act();
@@ -318,7 +319,7 @@ test('what really happened does not repeat the account', async () => {
   const { app, stories } = await sloppyWrite(/sends the write/);
   await app.actions.act(kill('A'));
   const { text, reality } = stories.story.steps.at(-1);
-  expect(text).toMatch(/succeeded without E and F/);
+  expect(plainText(text)).toMatch(/succeeded without E and F/);
   expect(reality).toBe('The same, without the fault.');
 });
 
@@ -327,7 +328,7 @@ test('what really happened stays the same after a second fault', async () => {
   await app.actions.act(kill('G'));
   const { reality } = stories.story.steps.at(-1);
   await app.actions.act(kill('A'));
-  expect(reality).toMatch(/succeeded without E and F\. G stores it/);
+  expect(plainText(reality)).toMatch(/succeeded without E and F\. G stores it/);
   expect(stories.story.steps.at(-1).reality).toBe(reality);
 });
 

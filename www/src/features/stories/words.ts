@@ -3,6 +3,7 @@
 import { listed } from '../../../shared/prose.ts';
 import type { TracedRequest } from '../../engine/types';
 import { FAULTS, type FaultKind, isFault, type Phrase } from '../../state/faults';
+import { markNode } from '../../state/node-marks';
 import { isShopCart } from '../../state/shop/scenario';
 import { shortened } from '../../state/text';
 import { elapsed } from '../../ui/shop/health-words';
@@ -29,7 +30,7 @@ export const namesOf = ({ names }: Moment, nodes: readonly number[]): string =>
   list(
     distinct(nodes)
       .sort((a, b) => a - b)
-      .map((node) => names[node] ?? 'a new node'),
+      .map((node) => (names[node] ? markNode(names[node]) : 'a new node')),
   );
 
 export function groupsOf<T, K>(items: readonly T[], keyOf: (item: T) => K): [K, T[]][] {

@@ -3,6 +3,7 @@
 import { separates } from '../../../shared/links/partition';
 import { listed, plural } from '../../../shared/prose.ts';
 import type { KeyReport, ReportedCopy, Ring, TracedMessage } from '../../engine/types';
+import { markNode } from '../../state/node-marks';
 import { strictVerdict } from '../../state/strict-verdict';
 import { duration, shortened, valueText } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
@@ -202,9 +203,8 @@ class WriteStory {
 
   #names(...ids: number[]): string {
     const { members } = this.setting;
-    return listed(
-      [...new Set(ids)].map((id) => members[this.#index(id)]?.name ?? 'a former member'),
-    );
+    const names = [...new Set(ids)].map((id) => members[this.#index(id)]?.name);
+    return listed(names.map((name) => (name ? markNode(name) : 'a former member')));
   }
 
   #index = (id: number): number => this.setting.members.findIndex((member) => member.id === id);
