@@ -77,3 +77,42 @@ test('an embedded lesson of the course keeps its detours', async () => {
   await actions.act(KILL_C);
   expect(guide.detour).not.toBeNull();
 });
+
+const QUIZ = {
+  question: 'Which nodes take a write?',
+  choices: [
+    { text: 'Dead ones', why: 'They cannot answer.' },
+    { text: 'Healthy ones', why: 'They answer.', right: true },
+  ],
+};
+const TASK = {
+  say: 'Break something.',
+  until: { counter: { name: 'crashes', at_least: 1 } },
+  do: { task: 'Kill C.', hint: 'Click it.' },
+};
+
+async function untimed(guide: object[]) {
+  const app = await openApp();
+  await face(() => app).load({ ...LESSON, guide });
+  await app.guide.start();
+  return app;
+}
+
+test.each([
+  ['only quizzes', [1, 2].map((part) => ({ say: `Part ${part}.`, quiz: QUIZ }))],
+  ['a quiz and a task', [{ say: 'First think.', quiz: QUIZ }, TASK]],
+  ['a prediction', [{ say: 'Guess.', until: { hints: { count: 0 } }, ask: LESSON.guide[1]?.ask }]],
+])('a guide without times that has %s asks its question', async (_, steps) => {
+  const { guide } = await untimed(steps);
+  expect([guide.isLesson, guide.phase]).toEqual([true, 'asked']);
+  await guide.choose(1);
+  await guide.toEnd();
+  expect([guide.phase, guide.trace?.bet]).toEqual(['over', 1]);
+  await guide.next();
+  expect(guide.at).toBe(steps.length - 1);
+});
+
+test('a guide that has only tasks stays a list', async () => {
+  const { guide } = await untimed([TASK, TASK]);
+  expect([guide.isList, guide.isLesson, guide.phase]).toEqual([true, false, 'task']);
+});

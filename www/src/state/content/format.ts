@@ -99,11 +99,14 @@ export interface Goal {
 }
 
 /**
- * A guide without a moment and without a speed leaves time to its reader: it is a list of tasks
+ * A guide without a moment, a speed or a question leaves time to its reader: it is a list of tasks
  * that tick themselves while the ring lives on.
  */
 export const isList = (steps: readonly Step[]): boolean =>
-  steps.every(({ from_ms, at_ms, look }) => (from_ms ?? at_ms ?? look?.speed_ms) === undefined);
+  steps.every(
+    ({ from_ms, at_ms, look, ask, quiz }) =>
+      (from_ms ?? at_ms ?? look?.speed_ms ?? ask ?? quiz) === undefined,
+  );
 
 /** Whether the run goes on in it. */
 export const isTimed = ({ from_ms, at_ms, until, with: settings }: Step): boolean =>
