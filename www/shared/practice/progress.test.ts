@@ -51,8 +51,43 @@ test('a file conflicts with progress under another name, or with another mark', 
     null,
   ]);
   expect([{ name: 'Bob' }, { lab: 'a draft' }].map(withOwn)).toEqual(['names', 'names']);
-  expect(withOwn({ name: sample.name, practice: [earlier] })).toBe('answers');
-  expect(conflictOf({ ...blank, practice: [earlier] }, { ...sample, name: '' })).toBe('answers');
+  expect(withOwn({ name: sample.name, practice: [earlier] })).toBe('work');
+  expect(conflictOf({ ...blank, practice: [earlier] }, { ...sample, name: '' })).toBe('work');
+});
+
+const FILE = {
+  lessons: { one: 3 },
+  laterSteps: { one: [5] },
+  answers: { '1.2': false, '1.3': true },
+  puzzles: { first: 2 },
+  defended: { first: false },
+  practice: [right],
+  lab: 'a draft',
+};
+
+test.each([
+  { lessons: { one: 4 } },
+  { lessons: { two: 1 } },
+  { laterSteps: { one: [6] } },
+  { answers: { '1.2': true } },
+  { answers: { '1.3': false } },
+  { answers: { '2.2': true } },
+  { puzzles: { first: 1 } },
+  { puzzles: { second: 1 } },
+  { defended: { first: true } },
+  { practice: [{ ...right, seed: 'other' }] },
+  { lab: 'another draft' },
+])('under one name or none, a file conflicts with the browser’s %j', (work) => {
+  for (const name of ['', 'Ann']) {
+    const file = { name, ...FILE };
+    expect(conflictOf({ ...file, ...work }, file)).toBe('work');
+  }
+});
+
+test('a file that only continues the browser’s progress does not conflict', () => {
+  const file = { name: '', ...FILE };
+  const earlier = { lessons: { one: 1 }, laterSteps: { one: [3, 5] }, answers: { '1.2': false } };
+  expect(conflictOf({ ...file, ...earlier, puzzles: {}, lab: null }, file)).toBeNull();
 });
 
 test('merging keeps the best of both sides, and changes nothing the second time', () => {

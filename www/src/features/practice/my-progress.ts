@@ -34,7 +34,7 @@ const whose = ({ name }: Progress, unnamed = 'progress without a name'): string 
 const conflictText = (own: Progress, { name, progress }: OpenedFile): string =>
   conflictOf(own, progress) === 'names'
     ? `${name} has ${whose(progress)}, but this browser has ${whose(own)}.`
-    : `${name} and this browser have different marks for the same question.`;
+    : `This browser has progress that is not in ${name}.`;
 
 export class MyProgress implements Page {
   #note = '';
