@@ -114,6 +114,8 @@ class Visitor {
   #typed = { Key: '', Value: '' };
   /** The value and the metadata that were last put or filled in. A get may replace only these. */
   #settled = { value: '', pairs: [] };
+  /** `Value`, and rows such as `Metadata 1`, while they hold what a get has filled in. */
+  #filled = new Set();
   /** The kinds of writes and refusals that have occurred. */
   exercised = new Set();
 
@@ -142,14 +144,34 @@ class Visitor {
     return this.ring.run(() => dispatch(control, type, details));
   }
 
-  click(label, detail = 1) {
+  click(label) {
     expect(this.control(label)?.type, label).toBe('button');
-    return this.#dispatch(this.control(label), 'click', { detail });
+    return this.#dispatch(this.control(label), 'click');
   }
 
   type(label, value) {
+    const isNewKey = label === 'Key' && value !== this.#typed.Key;
     this.#typed[label] = value;
+    this.#filled.delete(label.replace(/ (name|value)/, ''));
     dispatch(this.control(label), 'input', { target: { value } });
+    if (isNewKey) this.#expectOnlyTyped();
+  }
+
+  get #shown() {
+    return Object.fromEntries(this.screen.controls.map((it) => [it.label, it['.value']]));
+  }
+
+  /** Another key keeps exactly what no get has filled in. */
+  #expectOnlyTyped() {
+    const own = Object.entries(this.#typed).filter(
+      ([label]) => !this.#filled.has(label.replace(/ (name|value)/, '')),
+    );
+    const expected = contentOf({ Value: '', ...Object.fromEntries(own) });
+    expect(contentOf(this.#shown)).toEqual(expected);
+    if (isDeepStrictEqual(contentOf(this.#typed).pairs, this.#settled.pairs))
+      this.#settled.pairs = expected.pairs;
+    this.#filled.clear();
+    this.#typed = this.#shown;
   }
 
   /** Without `version`, it is a delete. */
@@ -169,7 +191,7 @@ class Visitor {
   #expectGet() {
     this.#expectRead();
     const { stored } = this.record;
-    const shown = Object.fromEntries(this.screen.controls.map((it) => [it.label, it['.value']]));
+    const shown = this.#shown;
     const [before, after] = [this.#typed, shown].map(contentOf);
     for (const part of ['value', 'pairs']) {
       if (isDeepStrictEqual(before[part], after[part])) continue;
@@ -183,7 +205,22 @@ class Visitor {
     if (after.value === value) this.#settled.value = value;
     if (isDeepStrictEqual(Object.fromEntries(after.pairs), metadata))
       this.#settled.pairs = after.pairs;
+    this.#noteFilled(shown);
     this.#typed = { ...shown, Key: this.#typed.Key };
+  }
+
+  #noteFilled(shown) {
+    const rows = [1, 2, 3, 4];
+    const pairOf = (fields, row) =>
+      JSON.stringify(['name', 'value'].map((it) => fields[`Metadata ${it} ${row}`]));
+    const own = rows
+      .filter((row) => !this.#filled.has(`Metadata ${row}`))
+      .map((row) => pairOf(this.#typed, row));
+    if (shown.Value !== this.#typed.Value) this.#filled.add('Value');
+    for (const row of rows) {
+      const isOwn = own.includes(pairOf(shown, row));
+      this.#filled[isOwn ? 'delete' : 'add'](`Metadata ${row}`);
+    }
   }
 
   /** `before` is the text of the screen before the put. */
@@ -288,7 +325,6 @@ class Visitor {
     const { controls } = this.screen;
     const fields = controls.filter(({ tag }) => tag !== 'button');
     const radios = controls.filter(({ type }) => type === 'radio');
-    const button = rng.pick(controls.filter(({ label }) => /^(Put|Keep|Delete)/.test(label)));
     const row = this.control('Metadata name 2') ? 1 + rng.below(2) : 1;
     const ifShown = (label, weight) => (this.control(label) ? weight : 0);
     const harmless = rng.pick([
@@ -311,7 +347,6 @@ class Visitor {
       [1, () => this.delete()],
       [6, () => this.enter(rng.pick(fields))],
       [4, () => this.#dispatch(rng.pick(fields), 'keydown', harmless)],
-      [1, () => this.click(button.label, 2)],
       [ifShown('Keep sibling 1', 15), () => this.keep(rng)],
       [ifShown('Merge them…', 25), () => this.propose()],
       [ifShown('Merged value', 10), () => this.type('Merged value', rng.pick(TEXTS))],
@@ -404,6 +439,30 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
       await visitor.click('Restore it');
       await visitor.click('Put');
       expect(stored()).toEqual([describeVersion({ value: '{"qty":2}', metadata })]);
+    }));
+
+  test('what a get has filled in goes with its key, and what the visitor has typed stays', () =>
+    RINGS[kind](async (ring) => {
+      const visitor = new Visitor(ring);
+      const metadata = { by: 'Ann', size: '2' };
+      await ring.run(() => ring.put('order', 'tea', metadata));
+      visitor.type('Key', 'order');
+      visitor.record.stored = [{ value: 'tea', metadata }];
+      const putAfterOrder = async (key, edit) => {
+        visitor.type('Key', 'order');
+        await visitor.get();
+        edit();
+        visitor.type('Key', key);
+        await visitor.get();
+        await visitor.put();
+        return ring.stores()[0][key].map(describeVersion);
+      };
+      expect(await putAfterOrder('missing', () => {})).toEqual([describeVersion({ value: '' })]);
+      const edited = await putAfterOrder('edited', () => {
+        visitor.type('Value', 'milk');
+        visitor.type('Metadata value 2', '3');
+      });
+      expect(edited).toEqual([describeVersion({ value: 'milk', metadata: { size: '3' } })]);
     }));
 
   test('a cut value has its length and its rest, and siblings say where they differ', () =>

@@ -2,6 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { violations } from '../support/accessible';
+import { clicks } from '../support/clicks';
 import { NOTES, Teacher } from '../support/demonstration';
 import { LAPTOP } from '../support/drawing';
 import { SLOW } from '../support/live';
@@ -105,7 +106,9 @@ test('a double click acts once, and Back returns from the table', async ({ page 
   await page.goto('/?demonstration&step=2');
   await teacher.expectAsked(NOTES[1]?.question);
   expect(await violations(page)).toEqual([]);
-  await teacher.main.dispatchEvent('click', { detail: 2 });
+  const click = clicks(page);
+  await click(teacher.panel.getByText(NOTES[1]?.question ?? ''));
+  await click(teacher.main);
   await expect(teacher.panel).toHaveAttribute('aria-busy', 'false');
   await expect(teacher.main).toHaveText('Kill F too');
   await page.goto('/?demonstration&step=7');

@@ -1,8 +1,9 @@
 /** The second press of a double click or a double tap does nothing, whatever has come under it. */
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
+import { clicks } from '../support/clicks';
 import { PHONE } from '../support/drawing';
-import { animations, Playground } from '../support/page';
+import { animations, face, Playground } from '../support/page';
 import { LESSONS, Reader } from '../support/reader';
 
 async function open(page: Page, address: string): Promise<Reader> {
@@ -17,15 +18,6 @@ async function centreOf(control: Locator): Promise<{ x: number; y: number }> {
   return { x: x + width / 2, y: y + height / 2 };
 }
 
-/** The second click of a double click, on a control that has come under the pointer. */
-async function secondClick(control: Locator): Promise<void> {
-  const { mouse } = control.page();
-  const { x, y } = await centreOf(control);
-  await mouse.move(x, y);
-  await mouse.down({ clickCount: 2 });
-  await mouse.up({ clickCount: 2 });
-}
-
 const UNASKED = LESSONS.flatMap(({ guide }, lesson) =>
   guide.flatMap((_, at) => {
     const steps = guide.slice(at, at + 2);
@@ -37,9 +29,10 @@ const UNASKED = LESSONS.flatMap(({ guide }, lesson) =>
 test('a double click on Next goes one step, and two quick keys go two', async ({ page }) => {
   const { lesson = 0, step = 0 } = UNASKED[0] ?? {};
   const reader = await open(page, `/?lesson=${lesson}&step=${step}`);
-  await reader.nextButton.click();
+  const click = clicks(page);
+  await click(reader.nextButton);
   await reader.step(step + 1);
-  await secondClick(reader.nextButton);
+  await click(reader.nextButton);
   // Commands run in order, so a click that had counted would show in this key's result.
   await page.keyboard.press('PageUp');
   await reader.step(step);
@@ -48,12 +41,37 @@ test('a double click on Next goes one step, and two quick keys go two', async ({
   await reader.step(step + 2);
 });
 
+test('steady clicks go on, although the system keeps counting them', async ({ page }) => {
+  const { lesson = 0, step = 0 } = UNASKED[0] ?? {};
+  const reader = await open(page, `/?lesson=${lesson}&step=${step}`);
+  const click = clicks(page, 400);
+  for (const steps of [1, 1, 2]) {
+    await click(reader.nextButton);
+    await reader.step(step + steps);
+  }
+});
+
+test('a double click on Put writes once', async ({ page }) => {
+  const { ring } = await open(page, '/?explore');
+  await ring.button('Put or get your own key').click();
+  await page.getByLabel('Key', { exact: true }).fill('note');
+  const click = clicks(page);
+  await click(ring.button('Put'));
+  await expect(page.locator('.key-answer')).toContainText('note was saved');
+  await click(ring.button('Put'));
+  await ring.button('Get').click();
+  await expect(page.locator('.key-answer')).toContainText('note has');
+  const { script } = JSON.parse(await face(page, (playground) => playground.scenario()));
+  expect(script.filter(({ put }: { put?: object }) => put)).toHaveLength(1);
+});
+
 test('a double click on Next lesson stops at that lesson’s first step', async ({ page }) => {
   const reader = await open(page, `/?lesson=1&step=${LESSONS[0]?.guide.length}`);
   await reader.panel.getByRole('button', { name: /Not sure/ }).click();
-  await reader.ring.button('Next lesson').click();
+  const click = clicks(page);
+  await click(reader.ring.button('Next lesson'));
   await reader.step(1);
-  await secondClick(reader.nextButton);
+  await click(reader.nextButton);
   await page.keyboard.press('PageDown');
   await reader.step(2);
   // Had the click counted, that key would have answered this step's question.
@@ -65,9 +83,10 @@ test('each quick click on a puzzle’s Next step counts', async ({ page }) => {
   const { ring } = await open(page, '/?puzzle=1');
   const status = page.getByTestId('puzzle-status');
   await ring.button('Send Ann’s write to A').click();
-  await ring.button('Next step').click();
+  const click = clicks(page);
+  await click(ring.button('Next step'));
   await expect(status).toContainText('put acknowledgement B → A');
-  await secondClick(ring.button('Next step'));
+  await click(ring.button('Next step'));
   await expect(status).not.toContainText(/put acknowledgement B → A|Running/);
 });
 

@@ -2,6 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { ACTS, send } from '../support/acts';
+import { clicks } from '../support/clicks';
 import { animations, Playground } from '../support/page';
 import { lessonNumber, questionOf, Reader } from '../support/reader';
 
@@ -143,8 +144,10 @@ test('a double click on To the end stops at the explanation', async ({ page }) =
   await page.goto('/?lesson=15');
   const reader = new Reader(new Playground(page));
   await reader.panel.getByRole('button', { name: /Not sure/ }).click();
-  await reader.ring.button('To the end').dblclick({ delay: 100 });
+  const click = clicks(page);
+  await click(reader.ring.button('To the end'));
   await reader.told('A delete is a write of a special version');
+  await click(reader.nextButton);
   await reader.next();
   await reader.step(2);
 });

@@ -5,8 +5,9 @@
  * must not repeat even then, and `data-stepper` to a main button that must.
  */
 
-/** Safari counts no taps, so a second one is recognised by its time and its distance. */
-const DOUBLE_TAP_MS = 500;
+/** From the last press that counted. A system's own count rises for as long as the clicks go on. */
+const DOUBLE_PRESS_MS = 500;
+/** Safari counts no taps, so a second one is recognised by its distance. */
 const DOUBLE_TAP_PX = 24;
 const CONTROLS = 'button, a, summary, [role=button]';
 /** These, and the controls within them, act once even if they look the same afterwards. */
@@ -21,10 +22,11 @@ export function guardDoublePress(root: EventTarget, options: { signal?: AbortSig
   let first: { press: MouseEvent; control: Element | null; label?: string | null } | undefined;
 
   const isSecond = ({ detail, timeStamp, clientX, clientY }: MouseEvent): boolean => {
-    if (!isTouch || !first || detail === 0) return detail > 1;
-    const { press } = first;
-    const distance = Math.hypot(clientX - press.clientX, clientY - press.clientY);
-    return timeStamp - press.timeStamp < DOUBLE_TAP_MS && distance < DOUBLE_TAP_PX;
+    const press = first?.press;
+    // The first press may have opened this document, whose time begins at 0.
+    if (timeStamp - (press?.timeStamp ?? 0) >= DOUBLE_PRESS_MS) return false;
+    if (!isTouch || !press || detail === 0) return detail > 1;
+    return Math.hypot(clientX - press.clientX, clientY - press.clientY) < DOUBLE_TAP_PX;
   };
 
   const guard = (event: Event): void => {

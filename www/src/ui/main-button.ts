@@ -8,11 +8,7 @@ type Role = { label: string | undefined; act(): void; isDisabled?: boolean } | {
 export function mainButton(role: Role): TemplateResult {
   const isPause = 'pause' in role;
   const isDisabled = !isPause && Boolean(role.isDisabled);
-  const click = ({ detail }: MouseEvent): void => {
-    if (!isPause) role.act();
-    // The second click of a double click must not pause what the first has started.
-    else if (detail < 2) role.pause();
-  };
+  const click = (): void => (isPause ? role.pause() : role.act());
   return html`<button class="go" ?data-pause=${isPause} ?data-announce=${!isPause && !isDisabled}
     aria-disabled=${isDisabled} @click=${click}>${isPause ? 'Pause' : role.label}</button>`;
 }

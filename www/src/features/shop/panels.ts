@@ -125,18 +125,16 @@ export class ShopPanels {
     const prompt = this.prompt(situation);
     if (!prompt) return null;
     const { text, offer, undos = [], skip, waiting = 'Recovering…' } = prompt;
-    // The second click of a double click would undo the first.
-    const press = ({ detail }: MouseEvent) => detail > 1 || offer?.act();
+    const press = () => offer?.act();
     // Such a button disappears once it is pressed, so the focus moves to the main one.
     const beside = ({ label, act }: Offer, look: string) => {
-      const click = ({ currentTarget, detail }: MouseEvent) => {
-        if (detail > 1) return;
+      const click = ({ currentTarget }: MouseEvent) => {
         (currentTarget as Element).parentElement
           ?.querySelector<HTMLElement>('.shop-action')
           ?.focus();
         act();
       };
-      return html`<button class=${look} @click=${click}>${label}</button>`;
+      return html`<button class=${look} data-once @click=${click}>${label}</button>`;
     };
     const controls = html`${aside ?? prompt.aside ?? (situation && this.#taskMenu(situation))}
       ${skip ? beside({ label: 'Skip', act: skip }, 'quiet shop-skip') : nothing}

@@ -27,11 +27,6 @@ export const enterHandler = (act: (event: Event) => void) => (event: KeyboardEve
   if (!event.repeat) act(event);
 };
 
-/** Returns a handler of `click` that ignores the second click of a double click. */
-export const singleClick = (act: (event: Event) => void) => (event: MouseEvent) => {
-  if (event.detail <= 1) act(event);
-};
-
 /** It is a textarea, because an input would silently remove the newlines of pasted text. */
 export function textBox({ name, text, placeholder, onInput, onEnter }: TextBox): TemplateResult {
   const rows = text.split('\n', ROWS_MAX).length;

@@ -36,21 +36,43 @@ export function metadataOf(pairs: readonly Pair[]): Metadata {
 
 export class MetadataFields {
   pairs: Pair[] = [{ name: '', value: '' }];
+  /** The pairs that came from a stored version, and that the visitor has not edited. */
+  readonly #filled = new WeakSet<Pair>();
 
   constructor(
     private readonly changed: () => void,
     private readonly onEnter: (event: Event) => void,
   ) {}
 
-  /** Replaces what the fields hold. */
+  /** Replaces what the fields hold by a stored version's metadata. */
   fill(metadata: Metadata = {}): void {
-    const pairs = Object.entries(metadata).map(([name, value]) => ({ name, value }));
-    this.pairs = pairs.length > 0 ? pairs : [{ name: '', value: '' }];
+    const pairs = Object.entries(metadata).map(([name, value]) => {
+      const same = this.pairs.find((pair) => pair.name === name && pair.value === value);
+      return same ?? this.#asFilled({ name, value });
+    });
+    this.#show(pairs);
   }
 
-  /** Adds pairs, in place of the empty ones. */
+  /** Adds pairs of a stored version, in place of the empty ones. */
   add(added: readonly Pair[]): void {
-    this.pairs = [...this.pairs.filter(({ name, value }) => name || value), ...added];
+    this.pairs = [
+      ...this.pairs.filter(({ name, value }) => name || value),
+      ...added.map((pair) => this.#asFilled(pair)),
+    ];
+  }
+
+  /** Leaves only the pairs that the visitor has typed or edited. */
+  dropFilled(): void {
+    this.#show(this.pairs.filter((pair) => !this.#filled.has(pair)));
+  }
+
+  #asFilled(pair: Pair): Pair {
+    this.#filled.add(pair);
+    return pair;
+  }
+
+  #show(pairs: Pair[]): void {
+    this.pairs = pairs.length > 0 ? pairs : [{ name: '', value: '' }];
   }
 
   /** Equal whenever the fields hold the same; empty if they hold nothing. */
@@ -76,6 +98,7 @@ export class MetadataFields {
       placeholder: part,
       onInput: (text) => {
         pair[part] = text;
+        this.#filled.delete(pair);
         this.changed();
       },
       onEnter: this.onEnter,

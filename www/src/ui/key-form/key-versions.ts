@@ -5,7 +5,6 @@ import { BINARY_BYTES_MAX } from '../../../shared/observer/protocol';
 import type { OpView, Version } from '../../engine/types';
 import { clockText, shortened } from '../../state/text';
 import { visible } from '../invisible';
-import { singleClick } from './key-controls';
 import { curlCommands } from './key-curl';
 import { BASE64_CHARS_MAX, CHARS_MAX, hiddenDifferences, isCut, lengthOf } from './key-differences';
 
@@ -59,7 +58,7 @@ export function versionList(
     const button =
       keep &&
       html`<button type="button" class="btn" aria-label="Keep sibling ${index + 1}"
-        @click=${singleClick((event) => keep(version, event))}>Keep</button>`;
+        data-once @click=${(event: Event) => keep(version, event)}>Keep</button>`;
     return html`<li><div>${valueLine(version)}
       ${differences[index] ? html`<p>${differences[index]}</p>` : nothing} ${metadataLines(version)}
       <p>vector clock <code>${clockText(version.clock)}</code></p></div> ${button}</li> `;
