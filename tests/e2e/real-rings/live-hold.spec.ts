@@ -6,6 +6,7 @@ import { expectLegible } from '../support/drawing';
 import { heldNote, pauseAfter } from '../support/held';
 import { CART, Live, SLOW } from '../support/live';
 import { LiveShop } from '../support/live-shop';
+import { face } from '../support/page';
 import { Tab } from '../support/tab';
 
 const ALL_MILK = { A: 'milk', B: 'milk', C: 'milk' };
@@ -67,6 +68,47 @@ test('Space pauses a request, and a clicker continues it', async ({ page }) => {
   await expectLegible(page, 'held-paused');
   await page.keyboard.press('PageDown');
   await expect(live.main).toHaveText('Kill C', SLOW);
+});
+
+test('a script goes on past a reader’s pause and menu', async ({ page }) => {
+  const live = await Live.open(page);
+  const menu = page.locator('.node-menu');
+  const openMenu = async () => {
+    await live.node('F').click();
+    await expect(menu).toBeVisible();
+  };
+  await pauseAfter(live, 'Add milk', 0);
+  await openMenu();
+  const refusals = await face(page, async (playground) => {
+    await Promise.all([playground.ready, playground.pause(), playground.state()]);
+    const calls = ['load', 'seek', 'next', 'step', 'digest', 'scenario'];
+    return Promise.all(calls.map((name) => Reflect.get(playground, name)().catch(String)));
+  });
+  for (const refusal of refusals) expect(refusal).toContain('only in the simulator');
+  await expect(menu).toBeVisible();
+  await face(page, (playground) => playground.run());
+  await expect(menu).toBeHidden();
+  await expect(live.label('Ann')).toHaveAccessibleName(/✓ Saved$/, SLOW);
+
+  await live.command({ crash: { node: 'C' } });
+  await pauseAfter(live, 'Add eggs', 0);
+  await openMenu();
+  await live.command({ put: { key: 'note', value: 'tea' } });
+  await expect(menu).toBeHidden();
+  await expect(heldNote(page)).toBeHidden();
+  await expect.poll(async () => Object.values(await live.stored('note')), SLOW).toContain('tea');
+});
+
+test('a script’s run continues a recording that the reader has paused', async ({ page }) => {
+  const live = await Live.open(page);
+  await live.command({ crash: { node: 'B' } });
+  await live.press('Add milk');
+  await expect(live.main).toHaveText(/^(Kill|Restart) /, SLOW);
+  await live.choose('B', 'Restart');
+  await live.press('Pause');
+  await expect(live.main).toHaveText('Continue');
+  await face(page, (playground) => playground.run());
+  await live.expectCopies(ALL_MILK);
 });
 
 test('a write that is paused for 90 seconds at any hop is saved, and nobody is suspected', async ({

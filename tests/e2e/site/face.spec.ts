@@ -2,7 +2,7 @@
 
 import { expect, type Page } from '@playwright/test';
 import { test } from '../support/light';
-import { type Face, Playground, preferExplore, speedSlider } from '../support/page';
+import { type Face, face, Playground, preferExplore, speedSlider } from '../support/page';
 
 const SCENARIO = {
   version: 1,
@@ -169,4 +169,30 @@ test('where no run ever comes, calls fail with the reason', async ({ page }) => 
   });
   expect(new Set(reasons).size).toBe(1);
   expect(reasons[0]).toContain('could not be loaded');
+});
+
+test.describe('with animations', () => {
+  test.use({ animationMode: 'play' });
+
+  test('run and next close the menu that a reader has left open, and go on', async ({ page }) => {
+    const ring = await Playground.open(page);
+    const menu = page.locator('.node-menu');
+    const now = () => face(page, async (playground) => (await playground.state()).now_ms);
+    await ring.node('B').click();
+    const before = await now();
+    await expect(menu).toBeVisible();
+    await face(page, (playground) => playground.run());
+    await expect(menu).toBeHidden();
+    await expect(ring.node('B')).toBeFocused();
+    await expect.poll(now).toBeGreaterThan(before);
+
+    await face(page, async (playground) => {
+      await playground.pause();
+      await playground.command({ put: { key: 'cart:ann', value: 'milk' } });
+    });
+    await ring.node('B').click();
+    await expect(menu).toBeVisible();
+    expect(await face(page, (playground) => playground.next())).toBe(true);
+    await expect(menu).toBeHidden();
+  });
 });

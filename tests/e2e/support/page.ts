@@ -45,6 +45,7 @@ export interface Face {
   seek(ms: number): Promise<void>;
   run(): Promise<void>;
   pause(): Promise<void>;
+  next(): Promise<boolean>;
   step(kind: string): Promise<boolean>;
   state(): Promise<{
     now_ms: number;

@@ -27,9 +27,15 @@ export function face(shown: () => App | undefined): Playground {
   /** An act is done once, to the run that stands there when it can be done. */
   const act = async <T>(deed: (app: App) => T | Promise<T>): Promise<T> =>
     deed(await ask((app) => app));
+  /** Closes a node's menu first, because that holds the run. */
+  const change = <T>(action: (app: App) => Promise<T>): Promise<T> =>
+    act((app) => {
+      app.ui.emit('script');
+      return action(app);
+    });
   /** Ends a reader's detour first, because its run lacks the lesson's later requests. */
   const advance = <T>(action: (app: App) => Promise<T>): Promise<T> =>
-    act(async (app) => {
+    change(async (app) => {
       await app.guide.detour?.end();
       return action(app);
     });
@@ -40,8 +46,8 @@ export function face(shown: () => App | undefined): Playground {
       ready.catch(() => {});
       return ready;
     },
-    load: (scenario) => act((app) => app.actions.load(scenario as ScenarioJson | string)),
-    command: (command) => act((app) => app.actions.command(command)),
+    load: (scenario) => change((app) => app.actions.load(scenario as ScenarioJson | string)),
+    command: (command) => change((app) => app.actions.command(command)),
     seek: (ms) => advance((app) => app.playback.seek(ms)),
     run: () =>
       advance(async ({ ui, playback }) => {
@@ -50,9 +56,9 @@ export function face(shown: () => App | undefined): Playground {
       }),
     pause: () => act((app) => app.playback.pause()),
     next: () =>
-      act(async ({ playback, excursions }) => {
+      change(async ({ playback, excursions }) => {
         if (excursions.isEndedBy('command')) await excursions.end();
-        return playback.beats.next();
+        return playback.beats.nextUnattended();
       }),
     step: (kind) => advance((app) => app.playback.step(kind)),
     state: () => ask((app) => app.session.ask('state', {})),

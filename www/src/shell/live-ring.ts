@@ -56,7 +56,7 @@ export function openRing(
   });
   ready.catch((error: Error) => ring.fail(error.message));
   const use = () => ready.then(ring.idleLimit.onUse).then(() => page);
-  return { page, playground: scripting(ready, use) };
+  return { page, playground: scripting(ready, use, () => ring.ui.emit('script')) };
 }
 
 function openWindow(page: WindowPage): OpenRing {
@@ -65,7 +65,12 @@ function openWindow(page: WindowPage): OpenRing {
   return { page, playground: scripting(page.ring.ready, refuse) };
 }
 
-function scripting(ready: Promise<void>, use: () => Promise<LivePage>): Playground {
+/** `resume` closes a node's menu, and ends the reader's pause of a held request or a recording. */
+function scripting(
+  ready: Promise<void>,
+  use: () => Promise<LivePage>,
+  resume = (): void => {},
+): Playground {
   const simulated = (call: string) => async (): Promise<never> => {
     throw new Error(`“${call}” is available only in the simulator, not in a real ring.`);
   };
@@ -74,12 +79,13 @@ function scripting(ready: Promise<void>, use: () => Promise<LivePage>): Playgrou
     command: async (command) => {
       const page = await use();
       page.ring.recovery.isScripted = true;
+      resume();
       await page.ring.held?.end();
       return page.commands.run(typeof command === 'string' ? JSON.parse(command) : command);
     },
     state: () => use().then((page) => page.state()),
-    // Real time neither starts nor stops.
-    run: () => ready,
+    run: () => ready.then(resume),
+    // Real time does not stop.
     pause: () => ready,
     load: simulated('load'),
     seek: simulated('seek'),

@@ -20,6 +20,8 @@ const STATUS_WORDS = {
 /** While beats follow each other by themselves, a sentence stays so long, and by its length. */
 const READ_MS = 900;
 const LETTER_MS = 28;
+/** How often an unattended step checks that it is moving. */
+const LOOK_MS = 200;
 
 export class Beats {
   /** Beats follow each other by themselves. */
@@ -101,6 +103,17 @@ export class Beats {
     return true;
   }
 
+  /** Like `next`, but skips the rest of the animation if that stands still, so that it always ends. */
+  async nextUnattended(): Promise<boolean> {
+    const step = this.next();
+    for (;;) {
+      const look = new Promise<void>((resolve) => setTimeout(resolve, LOOK_MS));
+      const isMore = await Promise.race([step, look]);
+      if (typeof isMore === 'boolean') return isMore;
+      if (this.#beat && this.#app.playback.player.isStill) await this.#finish(this.#beat);
+    }
+  }
+
   /** To where the newest beat began; false where there is none to go back to. */
   async back(): Promise<boolean> {
     const app = this.#app;
@@ -179,7 +192,7 @@ export class Beats {
     if (beat.about.node !== undefined) this.#select(beat);
     await app.session.pull();
     this.#told = { text: beat.text ?? this.#tell(beat), at: app.run.frame.now };
-    this.#end();
+    if (this.#beat === beat) this.#end();
     app.ui.changed();
     return true;
   }

@@ -69,6 +69,12 @@ export class Player {
     return this.playing && Boolean(this.#lag?.isLagging);
   }
 
+  /** Whether time stands still, for whatever reason. */
+  get isStill(): boolean {
+    const isDrawn = this.#isStarted && this.#isSeen && !globalThis.document?.hidden;
+    return !this.playing || !isDrawn || this.isHeld();
+  }
+
   start(): void {
     this.#isStarted = true;
     this.wake();

@@ -28,6 +28,7 @@ type UiEvent =
   | 'told' // An answer to "Why?", or a list of examples, arrived.
   | 'story' // A story was opened or closed.
   | 'menu' // A node's menu was opened or closed.
+  | 'script' // A script advances the run, so a menu or a reader's pause ends.
   | 'step' // Show the guide.
   | 'inspect' // Show the inspector.
   | 'settings' // Open the ring's settings.
@@ -149,6 +150,8 @@ export class UiState extends Emitter<UiEvent> {
   teaching: Teaching = {};
   /** The step that was opened from the list of questions to revise, such as `6.4`. */
   revisedStep = '';
+  /** The step that Back or Forward has led to, such as `6.4`; `opening` on the way to any place. */
+  revisitedStep = '';
   /** Where the last step of a guide leads, if not to the course. */
   guideExit: GuideExit | null = null;
   /** The element's width in pixels, which decides the layout. */

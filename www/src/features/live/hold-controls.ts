@@ -18,12 +18,14 @@ export class HoldControls {
     document.addEventListener('visibilitychange', this.#onVisibility);
     ring.ui.on('change', this.#paceReplay);
     ring.ui.on('menu', this.#paceReplay);
+    ring.ui.on('script', this.#resume);
   }
 
   stop(): void {
     document.removeEventListener('visibilitychange', this.#onVisibility);
     this.ring.ui.off('change', this.#paceReplay);
     this.ring.ui.off('menu', this.#paceReplay);
+    this.ring.ui.off('script', this.#resume);
     this.ring.replay.setPaused(false);
   }
 
@@ -35,7 +37,7 @@ export class HoldControls {
   }
 
   clicker(): Clicker | undefined {
-    return this.#isPlaying ? { next: () => this.#setPaused(false) } : undefined;
+    return this.#isPlaying ? { next: this.#resume } : undefined;
   }
 
   /** Returns what Space does. */
@@ -67,6 +69,8 @@ export class HoldControls {
     else this.#pausedReplay = isPaused ? replay.endedAt : undefined;
     ui.changed();
   }
+
+  #resume = (): void => this.#setPaused(false);
 
   #toggle = (): void => this.#setPaused(!this.#isPaused);
 

@@ -75,6 +75,8 @@ export class NodeMenu {
   #attached = (menu?: Element): void => {
     const { ui } = this.app;
     ui.isNodeMenuOpen = menu !== undefined;
+    if (menu) ui.on('script', this.#dismiss);
+    else ui.off('script', this.#dismiss);
     // Listeners may ask for a render, and one is under way.
     queueMicrotask(() => ui.emit('menu'));
   };
@@ -91,13 +93,17 @@ export class NodeMenu {
         this.app.ui.changed();
         return;
       }
-      this.#opener?.focus();
-      this.#close();
+      this.#dismiss();
       act();
     };
     return html`<button class="quiet" title=${action?.title ?? nothing}
       aria-disabled=${action ? nothing : 'true'} @click=${click}>${label}</button>`;
   }
+
+  #dismiss = (): void => {
+    this.#opener?.focus({ preventScroll: true });
+    this.#close();
+  };
 
   #close(): void {
     this.#node = -1;
