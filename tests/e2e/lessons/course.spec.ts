@@ -190,4 +190,9 @@ test('a teacher jumps to a part of the lecture, looks up a lesson, and resumes',
   await expect(wall.locator('.told')).toContainText('Merkle tree');
   await page.keyboard.press('PageUp');
   await expect(wall.locator('.why2')).toBeVisible();
+
+  await page.goBack();
+  await expect(button(page, /^Resume at part 7/)).toBeVisible();
+  await page.keyboard.press('PageDown');
+  await expect(told).toContainText('anti-entropy');
 });

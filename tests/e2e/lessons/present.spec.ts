@@ -92,3 +92,19 @@ test('a wall that is loaded again is the same wall, and finds its speaker', asyn
   await page.keyboard.press('s');
   await expect(speaker.getByRole('banner')).toContainText('step 2 of');
 });
+
+test('a speaker’s window that is loaded again shows the lecture, and steers it', async ({
+  page,
+}) => {
+  const lesson = await Reader.open(page, TITLE);
+  await lesson.ring.button('Present').click();
+  const speaker = await speakerOf(lesson);
+  await speaker.evaluate(() => {
+    document.querySelector('header')?.remove();
+    setTimeout(() => location.reload());
+  });
+  await expect(speaker.getByRole('banner')).toContainText('Lesson 2, step 1 of');
+  await toQuestion(lesson, speaker);
+  await expect(speaker.getByRole('banner')).toContainText('step 2 of');
+  await expect(speaker.locator('dynamo-playground')).toHaveCount(0);
+});

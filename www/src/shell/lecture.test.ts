@@ -5,7 +5,8 @@ import { gunzipSync } from 'node:zlib';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { teachingOf } from '../features/course/teaching';
 import type { App } from '../state/app';
-import { resumeLecture } from '../state/lecture';
+import { LECTURE_PARTS } from '../state/content/lecture';
+import { openPart, resumeLecture } from '../state/lecture';
 import { bookmarkLecture, lectureBookmark } from '../state/lecture-bookmark';
 import { slideOfLecture } from '../state/lecture-place';
 import { toLesson } from '../state/place';
@@ -135,6 +136,57 @@ test('one that was left at its summary resumes there, and Page Up leads to the l
   expect(screenOf(app)).toBe('summary');
   await clickBack(app);
   expect(screenOf(app)).toBe('8.6 over');
+});
+
+/** Presents the lecture, and moves its bookmark at every change, as rendering does. */
+async function presentRendered() {
+  const tab = await present('Present a lecture');
+  const { app, go } = tab;
+  app.ui.on('change', () => bookmarkLecture(app));
+  const toOutline = async () => {
+    app.guide.present(false);
+    const { entries } = teachingOf(app.ui);
+    entries.find(({ name }) => name === 'Present a lecture')?.open(new Event('click'));
+    await go({ view: '' });
+  };
+  /** Returns what Back does to come here. */
+  const historyEntry = () => {
+    const entry = { subject: app.ui.place.subject, run: app.past.id, step: app.guide.at };
+    return () => go(entry);
+  };
+  return { app, toOutline, historyEntry };
+}
+
+test.each([
+  [1, 1, '1.1'],
+  [1, 5, '1.5'],
+  [4, 1, '4.1'],
+  [8, 6, '8.6'],
+])('left at %i.%i, Page Down on its outline leads to %s', async (lesson, step, screen) => {
+  const { app, toOutline } = await presentRendered();
+  await resumeLecture(app, { lesson, step });
+  await toOutline();
+  const bookmark = screen === '1.1' ? undefined : { lesson, step };
+  expect([screenOf(app), lectureBookmark(app.ui)]).toEqual(['outline', bookmark]);
+  await clickBack(app);
+  await clickOn(app);
+  expect([screenOf(app).split(' ')[0], lectureBookmark(app.ui)]).toEqual([screen, bookmark]);
+});
+
+test('Back keeps its place, until it moves on from where Back has led', async () => {
+  const { app, historyEntry } = await presentRendered();
+  const backToOutline = historyEntry();
+  await openPart(app, LECTURE_PARTS[1]);
+  const backToPart2 = historyEntry();
+  await openPart(app, LECTURE_PARTS[3]);
+  const place = { lesson: 4, step: 1 };
+  await backToPart2();
+  expect([screenOf(app), lectureBookmark(app.ui)]).toEqual(['2.1 over', place]);
+  await backToOutline();
+  expect([screenOf(app), lectureBookmark(app.ui)]).toEqual(['outline', place]);
+  await backToPart2();
+  await clickOn(app);
+  expect(lectureBookmark(app.ui)).toEqual({ lesson: 2, step: 2 });
 });
 
 test('in a class, Page Up asks no question again', async () => {

@@ -9,6 +9,7 @@ import { numberOf, partAfter } from '../../state/content/lecture';
 import { lectureAfter, lessonOf } from '../../state/content/lessons';
 import { actionFor } from '../../state/keys';
 import { endsPart } from '../../state/lecture';
+import { lectureBookmark, nameOf } from '../../state/lecture-bookmark';
 import { isInShortLecture, slideOfLecture } from '../../state/lecture-place';
 import { plainText } from '../../state/node-marks';
 import { presenterKeys } from '../../state/presenter-keys';
@@ -26,11 +27,16 @@ const MINUTE_MS = 60_000;
 /** The clock of a talk needs no seconds. */
 const CLOCK_MS = 5000;
 
+/** When the talk began, for a window that has lost its document to a reload. */
+const beginnings = new WeakMap<Window, number>();
+
 /** Fills the window, keeps it up to date, and answers with what ends that. */
 export function fill(tab: Window, app: Deps): () => void {
   const { document } = tab;
   // What was filled before the wall was loaded again knows when the talk began.
-  const begun = Number(document.documentElement?.dataset.begun) || Date.now();
+  const begun =
+    beginnings.get(tab) ?? (Number(document.documentElement?.dataset.begun) || Date.now());
+  beginnings.set(tab, begun);
   document.open();
   document.write('<!doctype html><html lang="en"><title>Speaker’s window</title><body></body>');
   document.close();
@@ -157,6 +163,8 @@ function afterLesson(lesson?: string): string {
 function next(app: Deps): TemplateResult {
   const { steps, at, lesson } = app.guide;
   const [slide, isShort] = [slideOfLecture(app), isInShortLecture(app)];
+  const bookmark = slide === 'outline' && lectureBookmark(app.ui);
+  if (bookmark) return html`<p>Resume at ${nameOf(bookmark)}.</p>`;
   const step = steps[slide === 'outline' ? at : at + 1];
   if (!step || (isShort && endsPart(app))) {
     return html`<p>${slide ? 'The end.' : (isShort ? afterPart : afterLesson)(lesson)}</p>`;

@@ -14,7 +14,17 @@ const NAME = 'dynamo-speaker';
 const SIZE = 'popup,width=760,height=620';
 const BLOCKED = 'The browser blocked the speaker’s window. Allow pop-ups, then press S.';
 const CLOSED = 'The speaker’s window is closed. S opens it again.';
+const BLANK = 'about:blank';
 const WATCH_MS = 500;
+
+/** Returns nothing if the window shows another origin, such as the browser's error page. */
+function documentOf(tab: Window): Document | undefined {
+  try {
+    return tab.document;
+  } catch {
+    return undefined;
+  }
+}
 
 export interface WithSpeaker {
   speaker: Speaker;
@@ -27,6 +37,8 @@ export class Speaker {
   isDark = false;
   #app: Deps;
   #tab: Window | null = null;
+  /** The window's document when it was filled. A reload replaces it. */
+  #filled: Document | undefined;
   /** There was a wall when somebody looked last. */
   #isUp = false;
   #watch: ReturnType<typeof setInterval> | undefined;
@@ -77,6 +89,7 @@ export class Speaker {
 
   async #fill(tab: Window): Promise<void> {
     try {
+      this.#filled = tab.document;
       const { fill } = await import('./speaker-page');
       if (tab === this.#tab) this.#leave = fill(tab, { ...this.#app, speaker: this });
     } catch {
@@ -86,9 +99,23 @@ export class Speaker {
   }
 
   #look(): void {
-    if (!this.#tab?.closed) return;
-    this.#end();
-    this.#tell(CLOSED);
+    const tab = this.#tab;
+    if (tab?.closed) {
+      this.#end();
+      this.#tell(CLOSED);
+    } else if (tab) this.#refillIfReloaded(tab);
+  }
+
+  #refillIfReloaded(tab: Window): void {
+    const document = documentOf(tab);
+    if (document === this.#filled) return;
+    // A reload may also open the wall's address there, which would start a second playground.
+    if (document?.URL !== BLANK) {
+      tab.location.replace(BLANK);
+      return;
+    }
+    this.#leave();
+    void this.#fill(tab);
   }
 
   /** The wall goes, perhaps to be loaded again: the window stays and says so. */

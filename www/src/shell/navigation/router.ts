@@ -78,7 +78,7 @@ export class Router {
     // A page does not wait for the stage, which may still be loading the engine.
     const changesStage = Object.values(stage).some((value) => value !== undefined);
     const results = await Promise.allSettled([
-      changesStage && this.#queue.push(() => this.#enterStage(to)),
+      changesStage && this.#queue.push(() => this.#visitStage(to)),
       page && this.surface.loadPage(page).then((show) => to === this.#latest && show()),
     ]);
     const hasPage = page && results[1].status === 'fulfilled';
@@ -127,6 +127,17 @@ export class Router {
       teaching: ui.teaching,
       checksum: this.#checksum,
     };
+  }
+
+  /** Notes which steps only pass by, or come from the history, for the lecture's bookmark. */
+  async #visitStage(to: Destination): Promise<void> {
+    const { ui, guide } = this.app;
+    ui.revisitedStep = 'opening';
+    try {
+      await this.#enterStage(to);
+    } finally {
+      ui.revisitedStep = to.run === undefined ? '' : `${guide.lesson}.${guide.at + 1}`;
+    }
   }
 
   async #enterStage(to: Destination): Promise<void> {
