@@ -122,6 +122,7 @@ export const TIERS = {
       spec('lessons/course', 'a search leads to a step'),
       spec('lessons/detour', 'presented'),
       spec('lessons/double-press', 'a double tap on Next'),
+      spec('lessons/double-press', 'on Put writes once'),
       spec('lessons/figures'),
       spec('lessons/lessons', 'lesson 2 by keyboard'),
       spec('lessons/lessons-legible'),
