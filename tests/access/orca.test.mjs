@@ -74,6 +74,9 @@ test('the things to try and a story are completed by ear', async (t) => {
   await act('Kill F too', /majority quorum/);
   await act('Restart both', /Recovered/, BACK);
   await act('Next thing to try', /\w/);
+  await act('Stop the traffic and kill E', /raises its heartbeat/);
+  await act('Back to the shop', /E is down/);
+  await recover('Restart E');
   await act('Switch East off', /East is down.* cart change/);
   await recover('Restart East');
   await act('Cut East off', /East is cut off.* stale reads/);

@@ -3,10 +3,15 @@
 import { beforeAll, expect, test } from 'vitest';
 import { flawsOf } from '../../www/src/features/gossip/claims.test-support';
 import { Player } from '../../www/src/features/gossip/player';
+import { GossipScreen } from '../../www/src/features/gossip/screen';
 import { olderNodes, sentenceOf } from '../../www/src/features/gossip/words';
+import { gossipControls, killSilently } from '../../www/src/features/live/gossip-controls';
+import { SILENT_FAILURE } from '../../www/src/features/shop/silent-failure';
+import { KILL } from '../../www/src/features/shop/tasks';
 import { messagesIn } from '../stack/network.mjs';
 import { Page } from '../stack/page.mjs';
 import { loadModule } from '../stack/world.mjs';
+import { EDGE, press, shown as shopShows, withShop } from './shop.mjs';
 import { settingsOf, withVisit } from './visit.mjs';
 
 const HEADER_BYTES = 38;
@@ -46,15 +51,33 @@ function* framesIn(packet) {
   }
 }
 
-/** Opens the picture. `until` checks every frame up to one whose sentence matches. */
-async function watch(one) {
-  const { world } = one;
+/** Returns the frames that the network delivers from now on. */
+function tap({ world }) {
   const delivered = [];
   world.network.onDelivery = (receiver, data) => {
     const [id, at_ms] = [world.machine(receiver.name)?.id, performance.now()];
     const frames = messagesIn(data).flatMap((message) => [...framesIn(message)]);
     for (const it of frames) if (it.to === id) delivered.push({ ...it, at_ms });
   };
+  return delivered;
+}
+
+/** Opens the picture. `until` checks every frame up to one whose sentence matches. */
+async function watch(one) {
+  const errors = [];
+  const player = new Player(one.gossip, {
+    isVisible: () => !document.hidden,
+    changed() {},
+    failed: (it) => errors.push(it),
+  });
+  const until = judge(one, player, tap(one), errors);
+  await one.world.scheduler.pass(6_000);
+  await one.run('follow gossip', () => player.follow());
+  return { player, until };
+}
+
+function judge(one, player, delivered, errors = []) {
+  const { world } = one;
   const isCarried = ({ kind, subject }, { from, node, at_ms, number, means, caller }) =>
     delivered.some((it) => {
       if (it.from !== from || it.to !== node || !(Math.abs(it.at_ms - at_ms) < 100)) return false;
@@ -65,18 +88,10 @@ async function watch(one) {
         (caller ?? from) === (it.kind === 'news' && caller ? node : from);
       return isNamed && it.beats.some((beat) => beat[0] === subject.id && beat[2] === number);
     });
-  const errors = [];
-  const player = new Player(one.gossip, {
-    isVisible: () => !document.hidden,
-    changed() {},
-    failed: (it) => errors.push(it),
-  });
-  await world.scheduler.pass(6_000);
-  await one.run('follow gossip', () => player.follow());
   let shown;
-  const until = async (pattern, ms = 60_000) => {
+  return async (pattern, ms = 60_000) => {
     const isShown = () => {
-      if (player.frame === shown) return false;
+      if (!player.frame || player.frame === shown) return false;
       shown = player.frame;
       one.log.push(sentenceOf(shown));
       const invented = shown.hearings.filter(
@@ -88,8 +103,111 @@ async function watch(one) {
     expect(await world.scheduler.until(isShown, ms, 100), `${pattern}`).toBe(true);
     return shown;
   };
-  return { player, until };
 }
+
+/** Connects the shop to the picture as the page does. */
+async function openShop(one) {
+  const { ring, shop, gossip } = one;
+  const controls = { ...gossipControls(ring, shop), nodeActions: () => [], exit() {} };
+  const screen = new GossipScreen(ring, gossip, controls);
+  const open = (topic) => screen.open(topic);
+  shop.can.expectKill = (node) => screen.topic || gossip.expectKill(node);
+  shop.can.pictures = () => ({
+    silentFailure: (node) => killSilently(ring, shop, node, open),
+    findings: screen.detection,
+  });
+  const delivered = tap(one);
+  if (one.world.hosts !== 'worker') await one.run('start the shoppers', () => ring.startShoppers());
+  await one.world.scheduler.pass(5_000);
+  one.panels.things.choose(KILL, shop.situation());
+  await shopShows(one, 'Kill E');
+  await one.world.scheduler.pass(3_000);
+  /** The highest of a node's numbers that has reached any other. */
+  const lastNumber = (name) => {
+    const beats = delivered.flatMap(({ beats }) => beats);
+    return Math.max(
+      ...beats.flatMap(([id, , number]) => (id === ring.member(name).id ? number : [])),
+    );
+  };
+  return { screen, lastNumber, until: judge(one, screen.player, delivered) };
+}
+
+const SHOPS = SEEDS.map((seed) => ({ seed, ...(seed % 2 ? EDGE : {}) }));
+const arrowsOf = ({ hearings }) => hearings.filter(({ means }) => means === 'gossip');
+
+test.each(SHOPS)(
+  'after a kill among shoppers, the picture has the last heartbeat, the suspicions and the return ($seed)',
+  (ring) =>
+    withShop(ring, async (one) => {
+      const { screen, lastNumber, until } = await openShop(one);
+      await press(one, 'Kill E', 10_000);
+      await one.run('follow gossip', () => screen.open());
+      await until(/^Before it stops, E raises/, 3_000);
+      const spread = await until(/^All \d+ heard it/);
+      expect(spread.number).toBe(lastNumber('E'));
+      expect(arrowsOf(spread)).toHaveLength(spread.audience.length);
+      await until(/timed out.* Each decides/);
+      await one.run('restart', () => one.commands.restart('E'));
+      const back = await until(/^E is back.*No node suspects E/, 8_000);
+      expect(back.audience.filter(({ hasHeard }) => !hasHeard)).toEqual([]);
+    }),
+  120_000,
+);
+
+test(
+  'a second kill is recorded too, and a node that had the news before then gets no arrow',
+  () =>
+    withShop({}, async (one) => {
+      const { screen, lastNumber, until } = await openShop(one);
+      await press(one, 'Kill E');
+      await press(one, 'Kill F too', 10_000);
+      await one.run('follow gossip', () => screen.open());
+      expect(screen.topic.about).toBe('F');
+      const late = await until(/^All 10 heard it/);
+      expect([late.number, arrowsOf(late).length > 0]).toEqual([lastNumber('F'), true]);
+      await one.run('follow E', () => screen.open({ about: 'E' }));
+      await until(/^Before it stops, E raises/, 3_000);
+      expect((await until(/^All \d+ heard it/)).number).toBe(lastNumber('E'));
+      // Nothing has offered to kill A.
+      await one.run('close', () => screen.close());
+      await one.run('kill', () => one.commands.fault('A', 'kill'));
+      await one.world.scheduler.pass(10_000);
+      await one.run('follow gossip', () => screen.open());
+      const unoffered = await until(/^All 9 heard it/);
+      const unrecorded = unoffered.hearings.filter(({ means }) => means === 'unrecorded');
+      expect(unrecorded.length).toBeGreaterThan(0);
+      expect(unrecorded.length + arrowsOf(unoffered).length).toBe(9);
+    }),
+  120_000,
+);
+
+test.each(SHOPS)(
+  'one button lets gossip find a dead node, and the shoppers return ($seed)',
+  (ring) =>
+    withShop(ring, async (one) => {
+      const { screen, lastNumber, until } = await openShop(one);
+      one.panels.things.choose(SILENT_FAILURE, one.shop.situation());
+      await press(one, 'Stop the traffic and kill E');
+      await until(/^Before it stops, E raises/, 3_000);
+      expect((await until(/^All \d+ heard it/)).number).toBe(lastNumber('E'));
+      const { audience } = await until(/^\d+ nodes suspect E because the number is too old.*Each/);
+      const old = audience.filter(({ suspicion }) => !suspicion.isTimeout);
+      expect(old.length).toBeGreaterThan(audience.length / 2);
+      for (const { age_ms, suspicion } of old)
+        expect(suspicion.at_ms - (screen.player.frame.at_ms - age_ms)).toBeGreaterThan(9_900);
+      await one.world.scheduler.pass(1_000);
+      expect(one.panels.things.results.get(SILENT_FAILURE.title)).toMatch(
+        `${old.length} nodes suspected E because gossip brought no newer heartbeat`,
+      );
+      expect(one.ring.shoppers.areRunning).toBe(false);
+      await one.run('close', () => screen.close());
+      await one.world.scheduler.pass(3_000);
+      expect(one.shop.situation().report.outcomes.changes).toMatchObject({ failed: 0 });
+      expect(one.shop.situation().report.outcomes.changes.acknowledged).toBeGreaterThan(0);
+      await press(one, 'Restart E');
+    }),
+  120_000,
+);
 
 test.each(SEEDS)(
   'every arrow is a delivered packet, through faults, a join and a removal (%i)',

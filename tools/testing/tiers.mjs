@@ -96,6 +96,7 @@ export const TIERS = {
       spec('explore/branches', 'the old future keeps a lane'),
       spec('explore/designs', 'a partition leads to the table'),
       spec('explore/gossip', 'by keyboard and by ear'),
+      spec('explore/gossip', 'in the shop on workers'),
       spec('explore/inspect'),
       spec('explore/join', 'a node is added by keyboard'),
       spec('explore/load', 'a load is started by keyboard'),

@@ -1,9 +1,11 @@
 /** The picture of gossip in a browser. Its sentences and arrows are tested in lower layers. */
 
-import { expect, test } from '@playwright/test';
+import { expect, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
 import { Gossip } from '../support/gossip';
-import { Live } from '../support/live';
+import { Live, SLOW } from '../support/live';
+import { LiveShop } from '../support/live-shop';
+import { Machine } from '../support/nodes';
 import { face } from '../support/page';
 
 const [LAPTOP, PHONE] = [
@@ -48,6 +50,70 @@ test('a worker that restarts greets the others, which is not called gossip', asy
   });
   await page.evaluate('history.back()');
   await expect(page.getByRole('button', { name: 'Follow gossip' })).toBeFocused();
+});
+
+/** Kills E among the shoppers, and then lets gossip find it without them. */
+async function followFailures(page: Page): Promise<void> {
+  const gossip = new Gossip(page);
+  await gossip.press('Kill E');
+  await expect(page.locator('.incident')).toContainText(/[1-9]\d* of \d+ suspect E/, SLOW);
+  await gossip.press('Follow gossip');
+  await gossip.says(/^Before it stops, E raises|^E’s last number/);
+  await gossip.stepTo(/^All \d+ heard it/);
+  await expect(page.locator('.arrow.gossip').first()).toBeAttached();
+  await gossip.expectLegible();
+  await gossip.stepTo(/timed out/);
+  await gossip.press('Restart E');
+  await gossip.says(/^E is back.* heard of E/);
+  await expect(page.locator('.arrow.told').first()).toBeAttached();
+  await gossip.press('Back to the shop');
+
+  await page.getByRole('button', { name: 'Next thing to try' }).click(SLOW);
+  await gossip.press('Stop the traffic and kill E');
+  await gossip.says(/^Before it stops, E raises/);
+  await gossip.stepTo(/too old.* Each decides/);
+  await gossip.expectLegible();
+  await gossip.press('Back to the shop');
+  await gossip.says(/^E is down\. \d+ nodes? suspected E because gossip/);
+  await expect.poll(() => new LiveShop(page).acknowledged(), SLOW).toBeGreaterThan(5);
+}
+
+test('a failure is followed in the simulated shop', async ({ page }) => {
+  await page.goto('/?explore');
+  await face(page, (it) => it.ready);
+  await face(page, (it) => it.seek(3000));
+  await followFailures(page);
+});
+
+test('a failure is followed in the shop on workers', async ({ page }) => {
+  test.slow();
+  await LiveShop.open(page);
+  await followFailures(page);
+});
+
+test('a failure is followed in the shop on the edge', async ({ page }) => {
+  test.slow();
+  const machine = new Machine();
+  try {
+    const { link } = await machine.edge('--nodes', '8', '--zones', 'West,Central');
+    const shop = await LiveShop.open(page, link);
+    await shop.press('Add East in this tab');
+    await expect(shop.caption).toContainText('East holds every cart.', { timeout: 180_000 });
+    await page.locator('.task-menu summary').click();
+    await page.getByRole('button', { name: 'Kill a node' }).click();
+    await followFailures(page);
+  } finally {
+    await machine.end();
+  }
+});
+
+test('in Ann’s real cart, it follows the node that was killed from its menu', async ({ page }) => {
+  const [live, gossip] = [await Live.open(page), new Gossip(page)];
+  await live.choose('A', 'Kill A');
+  await expect(live.node('A')).not.toHaveAccessibleName(/, up/, SLOW);
+  await gossip.press('Follow gossip');
+  await expect(page.getByRole('button', { name: 'Restart A' })).toBeVisible(SLOW);
+  await gossip.stepTo(/suspect A .* Each decides/);
 });
 
 for (const nodes of [6, 12, 48]) {

@@ -103,6 +103,7 @@ test('the stored sample of ticks is read', async ({ page }) => {
   await page.goto('/?explore');
   await expect(page.locator('.task-menu button', { hasText: 'Last result' })).toHaveCount(5);
   await expect(page.locator('.task-menu button', { hasNotText: 'Last result' })).toHaveText([
+    'Let gossip find a dead node',
     'Lose a data centre',
     'Cut off a data centre',
     'Serve a holiday rush',

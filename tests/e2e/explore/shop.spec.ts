@@ -183,8 +183,10 @@ test('every step of the things to try has few words, large enough for a class', 
   await ring.button('Pause').click();
   await face(page, (it) => it.seek(3000));
   const next = 'Next thing to try';
+  const silentKill = 'Stop the traffic and kill E';
   for (const label of [
-    ...['Kill E', 'Kill F too', 'Restart both', next, 'Switch East off', 'Restart East', next],
+    ...['Kill E', 'Kill F too', 'Restart both', next],
+    ...[silentKill, 'Back to the shop', 'Restart E', next, 'Switch East off', 'Restart East', next],
     ...['Cut East off', 'Compare with Majority', 'Back to the ring', 'Reconnect East', next],
     ...['Start the rush', ...Array(3).fill('Grow the ring'), 'Add 3 nodes', 'End the rush', next],
     ...['Lose E’s disk', 'Restart E', next, 'Kill E for good', 'Wait a minute', 'Remove E', next],
@@ -196,8 +198,9 @@ test('every step of the things to try has few words, large enough for a class', 
     if (isTable) await page.locator('.designs[aria-busy=false]').waitFor();
     // A recovery has words of its own while it lasts.
     const waits = [500, 12_000, ...(/^(Cut|Restart|Remove)/.test(label) ? [45_000] : [])];
-    for (const ms of isTable || label === next ? [0] : waits) {
-      await ring.advance(ms);
+    for (const ms of isTable || [next, silentKill].includes(label) ? [0] : waits) {
+      if (label === silentKill) await expect(ring.sentence).toContainText('raises its heartbeat');
+      else await ring.advance(ms);
       const { count, small } = await page.locator('.app').evaluate(wordsOnScreen);
       expect.soft(count, label).toBeLessThanOrEqual(isTable ? 200 : 120);
       expect.soft(small, label).toEqual([]);

@@ -1,14 +1,17 @@
 /** The picture of gossip in Explore: its pace, the clicker, links, and the way there. */
 
 import { afterEach, expect, test, vi } from 'vitest';
+import storedFailure from '../../../tests/fixtures/gossip-failure.json' with { type: 'json' };
+import { flawsOf } from '../features/gossip/claims.test-support';
 import { sentenceOf } from '../features/gossip/words';
+import { SILENT_FAILURE } from '../features/shop/silent-failure';
 import { Storyteller } from '../features/stories/stories';
 import { pausedShop } from '../state/paused-shop.test-support';
 import { openRun, runOf } from '../state/share';
 import { shoppersOf } from '../state/shop/traffic';
 import { kill, restart } from '../state/shop.test-support';
 import { simulatedGossip } from './simulated-gossip';
-import { simulatedShop } from './simulated-shop';
+import { simulatedRing, simulatedShop } from './simulated-shop';
 
 afterEach(() => vi.unstubAllGlobals().useRealTimers());
 
@@ -60,18 +63,108 @@ test('a clicker alone leads through a heartbeat, a kill and a restart, back to t
   expect([stories.isOpen, app.playback.player.playing]).toEqual([false, true]);
 });
 
-test('after a timeout it offers to stop the traffic, which returns with the shop', async () => {
-  const { app, play, gossip, stories } = await explore();
-  await play(6_000, kill('E'));
+test('after a kill it follows that node: its last heartbeat, the suspicions, and its return', async () => {
+  const { app, play, gossip, stories, text } = await explore();
+  await play(5_300);
+  await play(10_000, kill('H'));
   await stories.followGossip();
-  await pass();
-  const rates = [];
-  for (const act of [gossip.offers(gossip.player.frame).at(-1).act, () => stories.leave()]) {
-    act();
-    await pass();
-    rates.push(shoppersOf(app.run.actions).requests_per_second);
+  const said = [];
+  while ((await pass()) && stories.isOpen && said.push(text()) < 60) {
+    expect(flawsOf(gossip.player.frame)).toEqual([]);
+    gossip.clicker().next();
   }
-  expect(rates).toEqual([0, 30]);
+  expect(said.join('\n')).toMatch(
+    /^Before it stops, H.*by gossip.*All 11 heard.*timed out.*Each decides.*H is back.*No node suspects H\.$/s,
+  );
+  expect(app.run.snap.state.nodes.H.state).toBe('up');
+});
+
+test('a link opens the same frame of a failure, and the replay ends if a script restarts its node', async () => {
+  const { app, play, gossip, stories, text } = await explore();
+  await play(5_300);
+  await play(3_000, kill('H'));
+  await stories.followGossip({ about: 'H' });
+  const links = [];
+  while ((await pass()) && gossip.player.frame.at_ms < 10_000) {
+    links.push([JSON.stringify(await runOf(app)), gossip.player.frame]);
+    stories.move(1);
+  }
+  for (const [json, frame] of links) {
+    const link = JSON.parse(json);
+    await openRun(app, link, link.subject);
+    await stories.reopen(link.story);
+    await pass(5_000);
+    expect(gossip.player.frame).toEqual(frame);
+  }
+  await app.actions.command(restart('H'));
+  await pass(500);
+  expect(text()).toMatch(/^H is back/);
+}, 60_000);
+
+test('one button lets gossip find a dead node, and the shoppers return, also after a reload', async () => {
+  const { app, play, gossip, stories, text } = await explore();
+  const panels = simulatedShop(app, null, () => {})();
+  const rate = () => shoppersOf(app.run.actions).requests_per_second;
+  const situation = () => simulatedRing(app).situation();
+  await play(5_000);
+  panels.things.choose(SILENT_FAILURE, situation());
+  await panels.prompt().offer.act();
+  await pass();
+  const link = JSON.parse(JSON.stringify(await runOf(app)));
+  expect([rate(), text()]).toEqual([0, expect.stringMatching(/^Before it stops, E/)]);
+  await openRun(app, link, link.subject);
+  await stories.reopen(link.story);
+  await pass();
+  gossip.player.toggle();
+  await pass(60_000);
+  await app.session.pull();
+
+  const causes = gossip.player.frame.audience.map(({ suspicion }) => suspicion.isTimeout);
+  const old = causes.filter((isTimeout) => !isTimeout).length;
+  expect(old).toBeGreaterThan(causes.length / 2);
+  expect(text()).toMatch(`${old} nodes suspect E because the number is too old`);
+  expect(situation().report.outcomes.changes.failed).toBe(0);
+  const result = `${old} nodes suspected E because gossip brought no newer heartbeat`;
+  expect(panels.things.results.get(SILENT_FAILURE.title)).toMatch(result);
+
+  await stories.leave();
+  await pass();
+  expect(rate()).toBe(30);
+}, 60_000);
+
+test('the main button leads from the first kill to that thing, and on to the next', async () => {
+  const { app, play, gossip, stories } = await explore();
+  const panels = simulatedShop(app, null, () => {})();
+  const press = async (label) => {
+    expect(panels.prompt().offer.label).toBe(label);
+    await panels.prompt().offer.act();
+    await pass();
+  };
+  await play(6_000, kill('E'));
+  await play(30_000, restart('E'));
+  await press('Next thing to try');
+  await press('Stop the traffic and kill E');
+  await pass(60_000);
+  await app.session.pull();
+  await gossip.offers(gossip.player.frame).at(-1).act();
+  await pass();
+  expect(shoppersOf(app.run.actions).requests_per_second).toBe(30);
+  await stories.leave();
+  expect(panels.prompt().text).toMatch(/^E is down\. \d+ nodes suspected E because gossip/);
+  await press('Restart E');
+  await play(30_000);
+  await press('Next thing to try');
+  expect(panels.prompt().offer.label).toBe('Switch East off');
+}, 60_000);
+
+test('a stored picture of a failure opens', async () => {
+  const { play, stories, text } = await explore();
+  await play(5_000);
+  await play(3_000, kill('E'));
+  await stories.reopen(storedFailure);
+  await pass();
+  expect(text()).toMatch(/^Before it stops, E raises/);
+  expect(stories.bookmark()).toMatchObject(storedFailure);
 });
 
 test('stepping back stays with the node that is followed', async () => {

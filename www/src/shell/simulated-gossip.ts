@@ -11,17 +11,15 @@ export { styles } from '../features/gossip/screen';
 
 export function simulatedGossip(app: App, exit: () => void): GossipScreen {
   const { run, actions } = app;
-  const lastRate = () =>
-    run.actions.findLast(({ shop }) => shop?.requests_per_second)?.shop?.requests_per_second ?? 0;
-  const traffic = {
-    isOn: () => Boolean(shoppersOf(run.actions)?.requests_per_second),
-    set: (isOn: boolean) =>
-      actions.act({ traffic: { requests_per_second: isOn ? lastRate() : 0 } }),
+  const startTraffic = () => {
+    const { shop } = run.actions.findLast(({ shop }) => shop?.requests_per_second) ?? {};
+    if (shop && shop !== shoppersOf(run.actions))
+      void actions.act({ traffic: { requests_per_second: shop.requests_per_second } });
   };
   return new GossipScreen(app, new SimulatedGossip(app), {
     nodeActions: (node) => nodeFaults(app, node),
     network: () => actions,
-    traffic: () => (lastRate() > 0 ? traffic : undefined),
+    startTraffic,
     isAnswer: () => run.subject.kind === 'demonstration',
     home: () => (isShop(run) ? 'shop' : 'run'),
     exit,

@@ -6,7 +6,9 @@ import { DemonstrationPanels } from '../features/shop/demonstration-panels';
 import { ShopPanels } from '../features/shop/panels';
 import { SIMULATED_TICKS } from '../features/shop/ticks';
 import type { App } from '../state/app';
+import { FAULTS } from '../state/faults';
 import { isShop, nodeCount, ONE_TOKEN_MAX, withPlacement } from '../state/shop/scenario';
+import type { Stories } from '../state/shop/stories';
 import { compareDesigns, openShop, replay } from '../state/shop-runs';
 import { toDemonstration } from '../state/teaching';
 import { placeLink } from '../ui/header';
@@ -27,6 +29,19 @@ function placementOffer(app: App): Offer | undefined {
   const act = () => app.ui.guard(replay(app, withPlacement(config, !isVirtual)));
   const label = isVirtual ? 'Use one token per node' : 'Use virtual nodes';
   return nodeCount(config) > ONE_TOKEN_MAX ? undefined : { label, act };
+}
+
+async function killSilently(app: App, stories: Stories, node: string): Promise<void> {
+  const { run, actions, playback } = app;
+  const traffic = { traffic: { requests_per_second: 0 } };
+  await playback.whilePaused(async () => {
+    await actions.command(traffic);
+    // The last visit may still read and then write its cart, and each request ends by its timeout.
+    const ended_ms = run.frame.now + 2 * run.settings.request_timeout_ms;
+    await playback.seek(Math.min(ended_ms, playback.limit));
+    await actions.actAtOnce(FAULTS.kill.begin.commands([node]));
+  });
+  await stories.followGossip({ about: node, resumesTraffic: true });
 }
 
 export function simulatedRing(app: App, otherShop?: () => unknown): ShopRing {
@@ -75,6 +90,8 @@ export function simulatedRing(app: App, otherShop?: () => unknown): ShopRing {
           gossip: gossip.act,
           write: () => ui.guard(stories.followWrite()),
           detection: () => ui.guard(stories.followNews()),
+          silentFailure: (node) => killSilently(app, stories, node),
+          findings: stories.detection,
         };
       },
       switchPlacement: () => placementOffer(app),

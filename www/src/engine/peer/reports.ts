@@ -64,6 +64,8 @@ const SAMPLE_POLL_MS_MAX = 1_000;
 const QUIET_MS = 5_000;
 /** A node stops recording events five seconds after a poll, so both must be well below that. */
 const QUIET_POLL_MS = { local: 1_000, remote: 2_000 };
+/** A node records another's heartbeats for this long after a poll that asks for them. */
+export const RECORDING_MS = 5_000;
 const FAULT_TIMEOUT_MS = 8_000;
 const SILENT_MS = 2_500;
 /** How long `refresh` waits for slow nodes. */
@@ -95,6 +97,7 @@ export class Reports {
   /** The nodes to which the observer had a socket at its last poll. */
   #sockets: number[] = [];
   readonly #gossip = new Map<string, GossipListener>();
+  #gossipRecorders: readonly GossipListener[] = [];
   /** How often each node has been asked about gossip. */
   readonly #gossipTurns = new WeakMap<Observed, number>();
   #isQuiet = false;
@@ -159,6 +162,11 @@ export class Reports {
     this.#wake();
   }
 
+  /** Replaces the further listeners, the most important first. They cause no polls of their own. */
+  recordGossip(listeners: readonly GossipListener[]): void {
+    this.#gossipRecorders = listeners;
+  }
+
   /** Drops the report and the link of a node that has ended. A worker's channel would stay open. */
   forget(node: number): void {
     this.#polls.delete(node);
@@ -213,10 +221,13 @@ export class Reports {
     }
     if (!document.hidden) this.#pollAll();
     this.#isQuiet = this.#gossip.size === 0 && performance.now() > this.#activeAt + QUIET_MS;
-    const quietMs = QUIET_POLL_MS[this.isRemote ? 'remote' : 'local'];
-    const ms = Math.max(this.intervalMs, this.#isQuiet ? quietMs : 0);
-    this.#timer = setTimeout(this.#tick, ms);
+    this.#timer = setTimeout(this.#tick, this.#tickMs);
   };
+
+  get #tickMs(): number {
+    const quietMs = QUIET_POLL_MS[this.isRemote ? 'remote' : 'local'];
+    return Math.max(this.intervalMs, this.#isQuiet ? quietMs : 0);
+  }
 
   /** Under load, polls that all arrive at once would delay the requests among them. */
   #pollAll(): void {
@@ -307,7 +318,10 @@ export class Reports {
   #nextListener(observed: Observed): GossipListener | undefined {
     const turn = this.#gossipTurns.get(observed) ?? 0;
     this.#gossipTurns.set(observed, turn + 1);
-    return [...this.#gossip.values()][turn % this.#gossip.size];
+    // With more turns, the node would stop recording between two of them.
+    const turns = Math.max(1, this.#gossip.size, Math.floor((0.8 * RECORDING_MS) / this.#tickMs));
+    const listeners = [...this.#gossip.values(), ...this.#gossipRecorders].slice(0, turns);
+    return listeners[turn % listeners.length];
   }
 
   /**

@@ -24,13 +24,22 @@ export function flawsOf(frame: Frame): string[] {
       /(\d+) of them from a node other/,
       [toHeard.filter(({ from = subject.id }) => from !== subject.id).length],
     ],
-    [/(\d+) nodes? suspects? \w+ because \w+ requests/, [timeouts]],
+    [/(\d+) (?:nodes? suspects? \w+ )?because \w+ request/, [timeouts]],
     [/(\d+) (?:nodes? suspects? \w+ )?because the number/, [doubts.length - timeouts]],
     [/(No) node suspects/, [doubts.length || 'No']],
     [/^((\w+)) calls (\w+), and hears/, [fresh?.caller, fresh?.node, fresh?.from].map(name)],
     [/^((\w+)) calls (\w+), and tells/, [fresh?.caller, fresh?.from, fresh?.node].map(name)],
     [/raises its heartbeat to (\d+)/, [subject.number]],
     [/its last number, (\d+)/, [nodes.find((it) => it.hasHeard && it.id !== subject.id)?.number]],
+    [/number is (\d+)/, [nodes.find(({ id }) => id === fresh?.node)?.number]],
+    [/(\d+) nodes? had it before/, [toHeard.filter(({ from }) => from === undefined).length]],
+    [/(still on its way)/, [heard.length || 'still on its way']],
+    [/^Before it (stops)/, [subject.absence ?? 'stops']],
+    [
+      /^(\w+) is (?:down|paused)/,
+      [nodes.find((it) => it.absence && text.startsWith(`${it.name} `))?.name],
+    ],
+    [/(\w+) hears it by (gossip)/, [name(fresh?.node), fresh?.means]],
     [/(undefined|NaN|Infinity|another node|-\d)/, []],
   ];
   const flaws = claims.flatMap(([pattern, values]) => {
@@ -46,6 +55,8 @@ export function flawsOf(frame: Frame): string[] {
   if (isEarly && frame.kind !== 'fault') flaws.push('a node tells before it has heard');
   if (frame.kind === 'heartbeat' && hearings.slice(1).some(({ node }) => node === subject.id))
     flaws.push('a node hears its own heartbeat');
+  if (frame.kind === 'last-heartbeat' && hearings.some(({ number }) => number !== frame.number))
+    flaws.push('an arrow carries another number than the last');
   const rules = [true, false].map((hasCards) => ruleOf(frame, hasCards));
   if (timeouts > 0 && rules.some((rule) => /susp/.test(rule) && !/timeout/.test(rule)))
     flaws.push('the rule of suspicion omits timeouts');

@@ -21,7 +21,6 @@ import { drawKnowledge } from '../../ui/ring/gossip';
 import { drawDot, drawNode, outlineOf } from '../../ui/ring/nodes';
 import { drawSplit, halvesOf, splitGeometry } from '../../ui/ring/two-rings';
 import { type Frame, type Hearing, isAboutMembers, isAboutSilence, type NodeFrame } from './frame';
-import { SECOND_MS } from './sequence';
 import { labelOf } from './words';
 
 export interface Layout {
@@ -129,11 +128,11 @@ export function toldOf(frame: Frame): Hearing[] {
     : hearings.filter(({ from }) => from !== undefined);
 }
 
-/** Returns the nodes whose request to a silent node has timed out in the frame's last second. */
+/** Returns the nodes whose request to a silent node has timed out since the previous frame. */
 export function timedOut(frame: Frame): NodeFrame[] {
   if (!isAboutSilence(frame)) return [];
   return frame.audience.filter(
-    ({ suspicion }) => suspicion?.isTimeout && suspicion.at_ms > frame.at_ms - SECOND_MS,
+    ({ suspicion }) => suspicion?.isTimeout && suspicion.at_ms > frame.newSince_ms,
   );
 }
 

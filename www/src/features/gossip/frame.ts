@@ -35,6 +35,8 @@ export interface Frame {
   isReplay: boolean;
   from_ms: number;
   at_ms: number;
+  /** Suspicions that have begun after this time are new in this frame. */
+  newSince_ms: number;
   subject: NodeFrame;
   nodes: NodeFrame[];
   /** The other nodes that run and report. Only they are counted. */
@@ -47,7 +49,8 @@ export interface Frame {
   rules?: GossipRules;
 }
 
-export interface Scene extends Pick<Frame, 'phase' | 'isReplay' | 'at_ms' | 'rules'> {
+export interface Scene
+  extends Pick<Frame, 'phase' | 'isReplay' | 'at_ms' | 'newSince_ms' | 'rules'> {
   subject: GossipNode;
   members: readonly GossipNode[];
   knowledge: Knowledge;
@@ -60,9 +63,10 @@ export function frameOf({ subject, members, knowledge, spread, fresh, ...rest }:
   const unreachable = knowledge.unreachable(members.map(({ id }) => id));
   const nodeOf = (node: GossipNode): NodeFrame => {
     const absence = faults.down[node.id];
-    const [heard, suspicion] = absence
-      ? []
-      : [knowledge.heartbeats.get(node.id), knowledge.suspicions.get(node.id)];
+    const heard = absence ? undefined : knowledge.heartbeats.get(node.id);
+    // A suspicion would take the place of the number that is being followed. They are shown next.
+    const isShown = !absence && kind !== 'last-heartbeat';
+    const suspicion = isShown ? knowledge.suspicions.get(node.id) : undefined;
     return {
       ...node,
       absence,
@@ -112,7 +116,7 @@ export function counted({ audience, hearings }: Frame): Hearing[] {
 export function isComplete(frame: Frame): boolean {
   return frame.audience.every(({ hasHeard, isUnreachable, suspicion }) => {
     if (isAboutMembers(frame)) return hasHeard;
-    if (frame.kind === 'heartbeat') return hasHeard || isUnreachable;
+    if (frame.kind !== 'fault') return hasHeard || isUnreachable;
     return isUnreachable || isAboutSilence(frame) ? suspicion : hasHeard && !suspicion;
   });
 }

@@ -1,16 +1,16 @@
 /** What the visitor can do to the ring while the picture of gossip is open. */
 
-import type { GossipControls, Traffic } from '../../ui/shop/gossip-ring';
+import type { GossipControls } from '../../ui/shop/gossip-ring';
 import type { Offer } from '../../ui/shop/health-panel';
 import type { NodeAction } from '../../ui/view';
-import { type Frame, isAboutMembers, suspecting } from './frame';
+import { type Frame, isAboutMembers } from './frame';
 import type { Player } from './player';
 
 export class Interference {
   /** Whether the visitor has brought the followed node back since the picture opened. */
   hasRevived = false;
-  #stopped: Traffic | undefined;
-  #hasSeenTimeout = false;
+  /** Whether the shop's traffic has been stopped for the picture. */
+  hasStoppedTraffic = false;
 
   constructor(
     private readonly controls: GossipControls,
@@ -19,7 +19,7 @@ export class Interference {
 
   /** The shop needs its shoppers back. */
   end(): void {
-    if (!this.#stopped?.isOn()) this.#stopped?.set(true);
+    if (this.hasStoppedTraffic) this.#startTraffic();
   }
 
   nodeActions(node: string): NodeAction[] {
@@ -62,21 +62,14 @@ export class Interference {
     return { label: zone ? `Cut ${zone} off` : 'Split the ring', act };
   }
 
-  /** With shoppers, requests time out long before a heartbeat is too old. */
-  traffic(frame: Frame): Offer | undefined {
-    const traffic = this.controls.traffic() ?? this.#stopped;
-    this.#hasSeenTimeout ||= suspecting(frame).some(({ suspicion }) => suspicion?.isTimeout);
-    if (!traffic || isAboutMembers(frame)) return undefined;
-    const start = () => {
-      this.#stopped = undefined;
-      traffic.set(true);
-    };
-    if (!traffic.isOn()) return { label: 'Start the traffic', act: start };
-    const stop = () => {
-      this.#stopped = traffic;
-      traffic.set(false);
-    };
-    return this.#hasSeenTimeout ? { label: 'Stop the traffic', act: stop } : undefined;
+  traffic(): Offer | undefined {
+    if (!this.hasStoppedTraffic) return undefined;
+    return { label: 'Start the traffic', act: () => this.#startTraffic() };
+  }
+
+  #startTraffic(): void {
+    this.hasStoppedTraffic = false;
+    this.controls.startTraffic();
   }
 
   #watching(act: () => unknown): () => unknown {

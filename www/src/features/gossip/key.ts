@@ -4,7 +4,7 @@ import { ENTRIES_MAX, type KeyEntry } from '../../ui/mark-key';
 import { groupOf } from '../../ui/node-groups';
 import { fenced, hasAgeBars, timedOut, toldOf } from './drawing';
 import { type Frame, isAboutMembers, suspecting } from './frame';
-import { otherArrows } from './words';
+import { numbersOf, otherArrows } from './words';
 
 /** A narrower stage has no room for the key's explanations. */
 export const FULL_KEY_PX = 900;
@@ -23,7 +23,7 @@ export function keyOf(
   const [told, side] = [toldOf(frame), fenced(faults.cuts)];
   const cutOff = nodes.flatMap(({ id, name }) => (side.includes(id) ? name : []));
   const way = faults.cuts.every(({ one_way }) => one_way) ? ' one way' : '';
-  const since = frame.number === undefined ? '' : ` ${frame.number} or later`;
+  const since = frame.number === undefined ? '' : ` ${numbersOf(frame)}`;
   const news = isAboutMembers(frame) ? 'the news' : `${subject.name}’s heartbeat${since}`;
   // A node that suspects has no heart even if it has heard, so a count of hearts would mislead.
   const hearts: KeyEntry = suspicious.some(({ hasHeard }) => hasHeard)

@@ -1,7 +1,7 @@
 /** Shows the frames of a topic one after another, and lets the user pause and step. */
 
 import { isSame } from '../../state/same';
-import type { GossipNode, Position, Topic } from '../../state/shop/gossip';
+import { type GossipNode, isChange, type Position, type Topic } from '../../state/shop/gossip';
 import type { GossipRing } from '../../ui/shop/gossip-ring';
 import { type Frame, isAboutSilence } from './frame';
 import { SECOND_MS, Sequence } from './sequence';
@@ -29,6 +29,10 @@ const HOLD_MS: Record<Frame['phase'], number> = {
 };
 
 function holdMs(frame: Frame): number {
+  // These frames tell of a failure, or of the suspicions that a last heartbeat has left out.
+  const isStop = frame.kind === 'last-heartbeat' && !frame.hearings.some((it) => it.isFresh);
+  const isFirst = frame.isReplay && frame.phase === 'opening';
+  if (isFirst || isStop) return HOLD_MS.opening;
   const isRunning = frame.phase === 'settled' ? isAboutSilence(frame) : frame.phase !== 'ended';
   return frame.kind === 'fault' && isRunning ? SECOND_MS : HOLD_MS[frame.phase];
 }
@@ -87,7 +91,13 @@ export class Player {
     return this.#at === this.#frames.length - 1;
   }
 
-  follow(topic: Topic = this.#unshownChange() ?? {}, position?: Position): void {
+  /** A node that is down comes before any other news, and its picture begins before its failure. */
+  follow(topic?: Topic, position?: Position): void {
+    const failure = topic?.replay || position ? undefined : this.ring.latestFailure(topic?.about);
+    this.#follow(failure ?? topic ?? this.#unshownChange() ?? {}, position);
+  }
+
+  #follow(topic: Topic, position?: Position): void {
     const nodes = this.ring.nodes();
     const members = nodes.filter(({ hasLeft }) => !hasLeft);
     const named = (topic.replay ? nodes : members).find(({ name }) => name === topic.about);
@@ -97,7 +107,7 @@ export class Player {
     this.#linked = named && position;
     this.#sequence = new Sequence(this.ring, subject, named && topic.replay, this.#linked?.from_ms);
     this.#shownChange = this.ring.latestChange();
-    if (!topic.replay || topic.replay.kind === 'fault') this.#usual = subject.name;
+    if (!isChange(topic)) this.#usual = subject.name;
     [this.#visibleAt, this.#wasAway] = [performance.now(), false];
     this.#leftover = this.frame;
     this.#frames = this.frame ? [this.frame] : [];
@@ -112,7 +122,7 @@ export class Player {
 
   /** Plays the present, so that the effect of an action is seen. */
   showPresent(): void {
-    if (this.#sequence?.replay || this.#linked) this.follow({ about: this.#usual });
+    if (this.#sequence?.replay || this.#linked) this.#follow({ about: this.#usual });
     this.isPlaying = true;
   }
 
@@ -161,14 +171,18 @@ export class Player {
     const change = (!sequence.replay || sequence.isOver) && this.#unshownChange();
     // Even a paused picture must not go on with a node that has been removed.
     if (change && (this.isPlaying || change.about === sequence.subject.name))
-      return this.follow(change);
+      return this.#follow(change);
+    // Somebody else has restarted or removed the node.
+    const { name } = sequence.subject;
+    if (sequence.replay?.kind === 'failure' && !this.ring.latestFailure(name))
+      return this.#follow(this.#unshownChange() ?? { about: name });
     const isInterrupted = await sequence.isInterrupted();
     const { frame, isPlaying } = this;
     const isDue = isPlaying && (!frame || performance.now() >= this.#shownAt + holdMs(frame));
     if (sequence !== this.#sequence || !(isDue || isInterrupted || this.#wanted > 0)) return;
     if (!isInterrupted && !this.isAtNewest) return this.#show(this.#at + 1);
     if (sequence.isOver || (this.#wasAway && !sequence.replay)) {
-      this.follow({ about: this.#usual });
+      this.#follow({ about: this.#usual });
       this.isPlaying = isPlaying;
       return;
     }

@@ -4,20 +4,20 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import type { Clicker, KeyPress } from '../../state/keys';
 import { isSame } from '../../state/same';
-import type { Position, Topic } from '../../state/shop/gossip';
+import { type Detection, isChange, type Position, type Topic } from '../../state/shop/gossip';
 import type { Screen } from '../../ui/mode';
 import type { GossipControls, GossipRing, GossipView } from '../../ui/shop/gossip-ring';
 import type { Offer } from '../../ui/shop/health-panel';
 import { countCard } from './curve';
-import { type Frame, isAboutMembers } from './frame';
+import { type Frame, isAboutMembers, isAboutSilence, suspecting } from './frame';
 import { Interference } from './interference';
 import { Player } from './player';
 import { GossipStage } from './stage';
-import { olderNodes, ruleOf, sentenceOf } from './words';
+import { backgroundTimeouts, olderNodes, ruleOf, sentenceOf } from './words';
 
 export { default as styles } from './gossip.css?inline';
 
-const SUBJECTS = { join: 'join', leave: 'removal', fault: 'heartbeat' };
+const SUBJECTS = { join: 'join', leave: 'removal', fault: 'heartbeat', failure: 'heartbeat' };
 
 const titleOf = ({ about, replay }: Topic): string =>
   `${about}’s ${SUBJECTS[replay?.kind ?? 'fault']}`;
@@ -31,6 +31,7 @@ export class GossipScreen implements GossipView {
   readonly player: Player;
   readonly #stage: GossipStage;
   #interference: Interference;
+  #detection: { failure: Topic; result: Omit<Detection, 'isLasting'> } | undefined;
 
   constructor(
     private readonly app: Pick<App, 'run' | 'ui'>,
@@ -40,7 +41,10 @@ export class GossipScreen implements GossipView {
     const { ui } = app;
     this.player = new Player(ring, {
       isVisible: () => !globalThis.document?.hidden && !ui.place.page,
-      changed: () => ui.changed(),
+      changed: () => {
+        this.#noteDetection();
+        ui.changed();
+      },
       failed: (error) => {
         controls.exit();
         ui.say(error);
@@ -51,15 +55,25 @@ export class GossipScreen implements GossipView {
   }
 
   get topic(): Topic | null {
-    return this.player.topic;
+    const { topic } = this.player;
+    return topic && this.#interference.hasStoppedTraffic
+      ? { ...topic, resumesTraffic: true }
+      : topic;
   }
 
   get position(): Position | undefined {
     return this.player.position;
   }
 
+  get detection(): Detection | undefined {
+    if (!this.#detection) return undefined;
+    const { failure, result } = this.#detection;
+    return { ...result, isLasting: isSame(this.ring.latestFailure(result.about), failure) };
+  }
+
   open(topic?: Topic, position?: Position): void {
     this.player.follow(topic, position);
+    if (topic?.resumesTraffic) this.#interference.hasStoppedTraffic = true;
   }
 
   close(isRunGone = false): void {
@@ -78,7 +92,8 @@ export class GossipScreen implements GossipView {
   /** Next steps through a spread. At its end, it kills the node, then restarts it, and then leaves. */
   clicker(): Clicker {
     const { frame, isAtNewest } = this.player;
-    const isEnd = isAtNewest && (frame?.phase === 'settled' || frame?.phase === 'ended');
+    const isSettled = frame?.phase === 'settled' && frame.kind !== 'last-heartbeat';
+    const isEnd = isAtNewest && frame !== undefined && (isSettled || frame.phase === 'ended');
     const next = () => {
       const question = this.controls.question?.();
       if (question) question.offer?.act();
@@ -109,11 +124,23 @@ export class GossipScreen implements GossipView {
 
   /** The buttons beside the picture. */
   offers(frame: Frame): (Offer | undefined)[] {
-    return [this.#interference.partition(frame), this.#interference.traffic(frame)];
+    return [this.#interference.partition(frame), this.#interference.traffic()];
+  }
+
+  /** A node's state has only its present reason, which a later timeout replaces. */
+  #noteDetection(): void {
+    const { frame, topic } = this.player;
+    if (topic?.replay?.kind !== 'failure' || !this.#interference.hasStoppedTraffic) return;
+    if (frame?.phase !== 'settled' || !isAboutSilence(frame)) return;
+    const all = suspecting(frame);
+    const timeouts = all.filter(({ suspicion }) => suspicion?.isTimeout).length;
+    const result = { about: frame.subject.name, old: all.length - timeouts, timeouts };
+    this.#detection = { failure: topic, result };
   }
 
   get #isAnswer(): boolean {
-    return Boolean(this.topic?.replay && this.controls.isAnswer?.());
+    const replay = this.topic?.replay;
+    return Boolean(replay && replay.kind !== 'failure' && this.controls.isAnswer?.());
   }
 
   #main(frame: Frame | undefined): Offer {
@@ -148,11 +175,12 @@ export class GossipScreen implements GossipView {
   }
 
   #topics(): TemplateResult {
-    const { ring, topic } = this;
+    const { ring } = this;
+    const { topic } = this.player;
     const heartbeats = ring
       .nodes()
       .flatMap(({ name, hasLeft }): Topic[] => (hasLeft ? [] : [{ about: name }]));
-    const shown = topic?.replay?.kind === 'fault' ? { about: topic.about } : topic;
+    const shown = topic && !isChange(topic) ? { about: topic.about } : topic;
     const known = heartbeats.concat(ring.latestChange() ?? []);
     const topics = !shown || known.some((it) => isSame(it, shown)) ? known : [...known, shown];
     const choose = ({ target }: Event) =>
@@ -164,7 +192,9 @@ export class GossipScreen implements GossipView {
 
   #rule(frame: Frame): TemplateResult | typeof nothing {
     const text =
-      olderNodes(frame) || (!isAboutMembers(frame) && ruleOf(frame, this.#stage.hasCards));
+      olderNodes(frame) ||
+      (this.#interference.hasStoppedTraffic && backgroundTimeouts(frame)) ||
+      (!isAboutMembers(frame) && ruleOf(frame, this.#stage.hasCards));
     return text ? html`<p class="spread-rule">${text}</p>` : nothing;
   }
 }

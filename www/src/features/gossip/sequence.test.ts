@@ -194,6 +194,46 @@ test('a number that was under way when real nodes began to record is not followe
   expect(sentenceOf(frame)).toMatch(/^E raises its heartbeat to 8\./);
 });
 
+test.each([...Array(process.env.ALL_SEEDS ? 80 : 6).keys()])(
+  'a failure’s replay has its last heartbeat, and then each node’s suspicion (seed %i)',
+  async (seed) => {
+    const rng = new Rng(`failure ${seed}`);
+    const { app, play } = await pausedShop(
+      seed % 2 ? { hash_space: undefined, ...randomSettings(rng) } : {},
+    );
+    const [victim, other] = [rng.pick([...'ABCDEF']), rng.pick([...'GHIJKL'])];
+    await play(4_000 + rng.below(3_000), ...(seed % 3 ? [] : [traffic(0)]));
+    const stop = rng.pick([kill(victim), kill(victim, 'lose'), { pause: { node: victim } }]);
+    await play(rng.below(2_000), stop);
+    await play(rng.below(15_000), ...rng.pick([[], [], [kill(other)], [EAST_CUT_OFF]]));
+    const { about, replay } = new SimulatedGossip(app).latestFailure(victim);
+    const { spread } = watch(app, about, replay);
+    const [heartbeat, silence] = [await spread(), await spread()];
+    const frames = [...heartbeat.frames, ...silence.frames];
+    const times = frames.map(({ at_ms }) => at_ms);
+    expect(times).toEqual(times.toSorted((a, b) => a - b));
+    expect(heartbeat.text).toMatch(/^Before it stops.* by gossip/s);
+    expect(frames.map(({ subject }) => Boolean(subject.absence))).toEqual(
+      times.map((at_ms) => at_ms >= replay.from_ms - 1e-3),
+    );
+    const numbers = silence.last.audience.map(({ number }) => number ?? 0);
+    expect(Math.max(...numbers)).toBe(heartbeat.last.number);
+
+    await app.playback.seek(silence.last.at_ms);
+    const { id } = silence.last.subject;
+    const { suspected_by } = await app.session.ask('read', { question: ['node', id] });
+    expect(suspecting(silence.last)).toEqual(
+      silence.last.audience.filter(({ name }) => suspected_by.includes(name)),
+    );
+    for (const { age_ms, suspicion } of suspecting(silence.last)) {
+      const heard_ms = silence.last.at_ms - age_ms;
+      const isOld = suspicion.at_ms - heard_ms >= app.run.settings.suspect_after_ms - 2;
+      expect(suspicion.isTimeout || isOld).toBe(true);
+    }
+  },
+  SLOW,
+);
+
 test('the end of a run ends the picture', async () => {
   const { spread } = watch(await idleRing({ nodes: 6 }, 7_000));
   expect((await spread(kill('E'))).text).toMatch(/time limit[^\n]*$/);

@@ -5,7 +5,10 @@
  *       │ a fault begins or ends   ▲
  *       └────────▶ fault ──────────┘           a frame for each second, until it has settled
  *
- * A replay shows one earlier join, removal or fault in the same way, and then ends.
+ * A replay shows one earlier join, removal or fault in the same way, and then ends. That of a
+ * failure has two parts, in the order of time:
+ *
+ *   last-heartbeat ──▶ fault                   the node stops during the first, or between them
  */
 
 import type { GossipEvent, GossipRules } from '../../engine/types';
@@ -13,6 +16,7 @@ import { Knowledge } from '../../state/gossip-knowledge';
 import type { GossipEntry, GossipNode, Recording, Topic } from '../../state/shop/gossip';
 import type { GossipRing } from '../../ui/shop/gossip-ring';
 import { type Frame, frameOf, isComplete } from './frame';
+import { lastHeartbeatOf } from './last-heartbeat';
 import { Spread } from './spread';
 
 export const SECOND_MS = 1_000;
@@ -22,6 +26,10 @@ const RECENT_MS = 3_000;
 const ROUNDS = 12;
 /** A large ring shows several hearings in one frame, so that a spread has about this many. */
 const FRAMES = 14;
+/** A last heartbeat is only the first part of its replay. */
+const LAST_HEARTBEAT_FRAMES = 6;
+/** The last messages of a node that has stopped arrive within this time. */
+const ARRIVAL_MS = 500;
 /** While the picture is paused, real nodes go on. Beyond this, the oldest entries are skipped. */
 const PENDING_MAX = 50_000;
 
@@ -50,7 +58,7 @@ export class Sequence {
 
   /** Only a replay ends. */
   get isOver(): boolean {
-    return this.replay !== undefined && this.#phase === 'settled';
+    return this.replay !== undefined && this.#phase === 'settled' && !this.#isLastHeartbeat;
   }
 
   /** Returns whether a fault has begun or ended, which the next frame will show. */
@@ -65,7 +73,9 @@ export class Sequence {
    */
   async next(keepsUp = false): Promise<Frame | null> {
     await this.#read(this.#at_ms);
+    if (!this.#phase && this.replay?.kind === 'failure') return this.#beginFailure();
     if (!this.#phase) return this.#recorded_ms < this.#at_ms ? null : this.#begin();
+    if (this.#isLastHeartbeat && this.#phase === 'settled') return this.#openSilence();
     if (this.#interruption() >= 0) return this.#openFault(this.#interruption());
     if (this.#phase === 'settled' && !this.#knowledge.isDown) this.#awaitHeartbeat();
     let frame: Frame | null;
@@ -90,6 +100,46 @@ export class Sequence {
       this.#awaitHeartbeat();
     }
     return (await this.#firstNews()) ?? this.#frame('waiting');
+  }
+
+  /** Without a record of the last heartbeat, the replay begins with the fault. */
+  async #beginFailure(): Promise<Frame | null> {
+    const arrived_ms = this.from_ms + ARRIVAL_MS;
+    await this.#read(arrived_ms);
+    if (this.#recorded_ms < arrived_ms && !this.#hasEnded) return null;
+    const first = lastHeartbeatOf(this.subject.id, this.#pending);
+    if (!first) return this.#begin();
+    this.#at_ms = first.at_ms;
+    this.#skip(this.#pending.indexOf(first));
+    this.#spread = Spread.ofLastHeartbeat(this.#knowledge, first);
+    const isOwn = first.from === this.subject.id && !this.#knowledge.isDown;
+    if (isOwn && !this.#spread.heard.has(this.subject.id)) {
+      // A real node may be killed before it has reported the number that it has sent.
+      const { kind, about, at_ms, heartbeat } = first;
+      this.#pending.unshift({ kind, about, at_ms, heartbeat, node: about, by: 'command' });
+    }
+    const opening = this.#pending[0] as GossipEvent;
+    this.#skip(1);
+    return this.#frame('opening', [opening]);
+  }
+
+  /** Goes on from the last heartbeat to the suspicions, some of which have begun meanwhile. */
+  #openSilence(): Frame {
+    const stop = this.#pending.findIndex((entry) => this.#isStop(entry));
+    if (stop >= 0) return this.#openFault(stop);
+    const faults = { ...this.#knowledge.faults, at_ms: this.from_ms };
+    this.#spread = Spread.ofChange(this.#knowledge, faults);
+    return { ...this.#frame('opening'), newSince_ms: this.from_ms - SECOND_MS };
+  }
+
+  get #isLastHeartbeat(): boolean {
+    return this.#spread.kind === 'last-heartbeat';
+  }
+
+  /** Whether the followed node stops with this entry, while its last heartbeat is being shown. */
+  #isStop(entry: GossipEntry | undefined): boolean {
+    const isDown = entry?.kind === 'faults' && this.subject.id in entry.down;
+    return isDown && this.#isLastHeartbeat && !this.#knowledge.isDown;
   }
 
   #awaitHeartbeat(): void {
@@ -126,17 +176,25 @@ export class Sequence {
     const isGreeting = (event?: GossipEvent) =>
       event && this.#knowledge.meansOf(event) === 'greeting';
     let frame = this.#frame('spreading');
-    const size = Math.ceil(frame.audience.length / FRAMES);
+    const frames = this.#isLastHeartbeat ? LAST_HEARTBEAT_FRAMES : FRAMES;
+    const size = Math.ceil(frame.audience.length / frames);
     // Greetings leave at the same moment, so they share a frame.
     while (!isComplete(frame) && (fresh.length < size || isGreeting(fresh.at(-1)))) {
       const news = await this.#newsBy(this.#deadline_ms);
-      if (!news && fresh.length === 0) return null;
+      if (!news && fresh.length === 0) return this.#nextStop();
       if (!news || news === 'none' || (fresh.length >= size && !isGreeting(news))) break;
       fresh.push(news);
       this.#skip(1);
       frame = this.#frame('spreading', fresh);
     }
     return fresh.length > 0 ? frame : this.#frame('settled');
+  }
+
+  /** The followed node's stop has a frame of its own. Returns null unless that comes next. */
+  #nextStop(): Frame | null {
+    if (!this.#isStop(this.#pending[0])) return null;
+    this.#skip(1);
+    return this.#frame('spreading');
   }
 
   async #nextSecond(keepsUp: boolean): Promise<Frame | null> {
@@ -159,6 +217,7 @@ export class Sequence {
       const [[entry], recorded_ms] = [this.#pending, this.#recorded_ms];
       if (entry ? entry.at_ms > limit_ms : recorded_ms >= limit_ms) break;
       if (entry && this.#spread.isNews(entry)) return entry;
+      if (this.#isStop(entry)) return null;
       if (entry) this.#skip(1);
       else {
         await this.#read(recorded_ms + this.#interval_ms / 4);
@@ -209,6 +268,7 @@ export class Sequence {
       spread: this.#spread,
       isReplay: this.replay !== undefined,
       at_ms: this.#at_ms,
+      newSince_ms: this.#at_ms - SECOND_MS,
       rules: this.#rules,
     });
   }

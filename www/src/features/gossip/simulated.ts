@@ -1,6 +1,6 @@
 /** Records gossip in a simulated run. A replay does that beside the run, so no digest changes. */
 
-import { changesMembership, ROUNDING_MS } from '../../engine/actions';
+import { changesMembership, isCrash, nodeOf, ROUNDING_MS } from '../../engine/actions';
 import { hasLeft } from '../../engine/members';
 import type { Question } from '../../engine/protocol';
 import type { GossipTrace } from '../../engine/types';
@@ -8,6 +8,7 @@ import type { App } from '../../state/app';
 import {
   areSameFaults,
   type Batch,
+  type Change,
   entriesOf,
   type Faults,
   type GossipNode,
@@ -47,7 +48,7 @@ export class SimulatedGossip implements GossipRing {
       .sort((a, b) => (turns[a.id] ?? 0) - (turns[b.id] ?? 0));
   }
 
-  latestChange(since_ms = 0): Required<Topic> | undefined {
+  latestChange(since_ms = 0): Change | undefined {
     const {
       kind,
       nodes: [about] = [],
@@ -56,6 +57,20 @@ export class SimulatedGossip implements GossipRing {
     return about && from_ms >= since_ms
       ? { about, replay: { kind: kind === 'join' ? 'join' : 'leave', from_ms } }
       : undefined;
+  }
+
+  latestFailure(about?: string): Topic | undefined {
+    const { actions, snap } = this.app.run;
+    // A node that is down can also lose its disk, which is no new failure.
+    const failure = actions.findLast((action) => {
+      const { kind, fault, to_ms } = action;
+      const isLasting = (isCrash(action) || kind === 'pause') && fault && to_ms === undefined;
+      const node = nodeOf(action);
+      return isLasting && snap && node === (about ?? node) && !hasLeft(snap.ring, node);
+    });
+    return (
+      failure && { about: nodeOf(failure), replay: { kind: 'failure', from_ms: failure.from_ms } }
+    );
   }
 
   record(about: number, from_ms: number): Recording {

@@ -2,10 +2,14 @@
 
 import type { GossipEvent, Heartbeat } from '../../engine/types';
 import type { Knowledge } from '../../state/gossip-knowledge';
+import { isSame } from '../../state/same';
 import { type Faults, type GossipEntry, isNewer } from '../../state/shop/gossip';
 
-/** `fault` follows a heartbeat too, but in real time, and until the suspicions have settled. */
-export type SpreadKind = 'heartbeat' | 'fault' | 'join' | 'leave';
+/**
+ * `last-heartbeat` is that of a node that is about to stop. `fault` follows a heartbeat too, but in
+ * real time, and until the suspicions have settled.
+ */
+export type SpreadKind = 'heartbeat' | 'last-heartbeat' | 'fault' | 'join' | 'leave';
 
 export class Spread {
   /** The event by which each node has heard it, in causal order. */
@@ -42,10 +46,21 @@ export class Spread {
     return spread;
   }
 
+  /** Returns the spread of a node's last heartbeat, which begins with an event that is yet to apply. */
+  static ofLastHeartbeat(knowledge: Knowledge, { at_ms, heartbeat }: GossipEvent): Spread {
+    const spread = new Spread('last-heartbeat', at_ms, knowledge);
+    spread.heartbeat = heartbeat;
+    // These nodes had it before they began to record.
+    for (const event of knowledge.heartbeats.values()) spread.add(event);
+    return spread;
+  }
+
   isNews(entry: GossipEntry): entry is GossipEvent {
     if (entry.kind === 'faults' || this.heard.has(entry.node)) return false;
     if (this.kind === 'join' || this.kind === 'leave') return entry.kind === this.kind;
     if (entry.kind !== 'heartbeat') return false;
+    // A later number reaches only nodes that stop too.
+    if (this.kind === 'last-heartbeat') return isSame(entry.heartbeat, this.heartbeat);
     if (this.awaitsRaise && !this.heartbeat && entry.by !== 'command') return false;
     return this.heartbeat
       ? !isNewer(this.heartbeat, entry.heartbeat)

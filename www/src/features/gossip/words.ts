@@ -41,7 +41,8 @@ const nameOf = ({ nodes }: Frame, id?: number): string =>
 export const seconds = (ms: number): string =>
   `${(Math.ceil(Math.max(0, ms) / 100 - 1e-6) / 10 + 0).toFixed(1)} s`;
 
-function newsOf({ kind, subject: { name } }: Frame): string {
+function newsOf({ kind, number, subject: { name } }: Frame): string {
+  if (kind === 'last-heartbeat') return `${name}’s number is ${number}`;
   return `${name} ${kind === 'join' ? 'has joined' : kind === 'leave' ? 'is removed' : 'is alive'}`;
 }
 
@@ -99,6 +100,25 @@ function opening(frame: Frame): string {
   );
 }
 
+/** Says that the frame is from before a failure, or that the heartbeat has outlived its node. */
+function lastHeartbeat(frame: Frame): string {
+  const { subject, number, phase, hearings } = frame;
+  const [first, ...others] = hearings.filter(({ isFresh }) => isFresh);
+  if (phase === 'settled') return conclusion(frame);
+  if (!first && counted(frame).length === 0)
+    return `${stateOf(subject)}, but its last number is still on its way.`;
+  if (!first) return lastNumber(frame);
+  if (phase === 'spreading' || others.length > 0) return freshHearings(frame);
+  if (first.node === subject.id)
+    return `Before it stops, ${subject.name} raises its heartbeat to ${number}. This is its last number to spread.`;
+  const earlier = counted(frame).filter(({ means }) => means === 'unrecorded');
+  return join(
+    `${subject.name}’s last number is ${number}.`,
+    earlier.length > 0 && `${count(earlier.length, 'node')} had it before the recording began.`,
+    `${nameOf(frame, first.node)} hears it${byMeans([first])}.`,
+  );
+}
+
 function conclusion(frame: Frame): string {
   const [{ audience, subject, from_ms, at_ms }, heard] = [frame, counted(frame)];
   if (frame.hearings.length === 0)
@@ -128,18 +148,27 @@ function suspicions(frame: Frame): string {
   const all = suspecting(frame);
   const timeouts = all.filter(({ suspicion }) => suspicion?.isTimeout).length;
   const reasons = [
-    { size: timeouts, why: `because ${timeouts === 1 ? 'its' : 'their'} requests timed out` },
+    {
+      size: timeouts,
+      why: `because ${timeouts === 1 ? 'its request' : 'their requests'} timed out`,
+    },
     { size: all.length - timeouts, why: 'because the number is too old' },
   ];
-  const [first, second] = reasons.filter(({ size }) => size > 0);
+  const [first, second] = reasons.filter(({ size }) => size > 0).sort((a, b) => b.size - a.size);
   if (!first) return '';
   const lead = `${count(first.size, 'node')} ${first.size === 1 ? 'suspects' : 'suspect'} ${frame.subject.name}`;
   return `${lead} ${first.why}${second ? `, and ${second.size} ${second.why}` : ''}.`;
 }
 
+const stateOf = ({ name, absence = 'unknown' }: NodeFrame): string =>
+  `${name} ${ABSENCES[absence][0]}`;
+
+const lastNumber = ({ subject, number }: Frame): string =>
+  `${stateOf(subject)}, but nobody announces that. Gossip still passes on its last number, ${number}.`;
+
 function silence(frame: Frame): string {
   const { subject, number, audience, phase } = frame;
-  const state = `${subject.name} ${ABSENCES[subject.absence ?? 'unknown'][0]}`;
+  const state = stateOf(subject);
   if (suspecting(frame).length > 0) {
     return phase === 'settled'
       ? `${suspicions(frame)} Each decides by itself.`
@@ -150,7 +179,7 @@ function silence(frame: Frame): string {
     return `${state}. No node suspects it yet.`;
   return audience.every(({ hasHeard }) => hasHeard)
     ? `${state}. No newer number comes, so ${number} grows old. No node suspects it yet.`
-    : `${state}, but nobody announces that. Gossip still passes on its last number, ${number}.`;
+    : lastNumber(frame);
 }
 
 /** Says which fault has begun or ended. */
@@ -200,8 +229,13 @@ export function sentenceOf(frame: Frame): string {
   }
   if (frame.kind === 'fault') return fault(frame);
   if (phase === 'waiting') return `Waiting for news of ${subject.name}…`;
+  if (frame.kind === 'last-heartbeat') return lastHeartbeat(frame);
   return { opening, spreading: freshHearings, settled: conclusion }[phase](frame);
 }
+
+/** Returns the numbers that count as the followed heartbeat. */
+export const numbersOf = ({ kind, number }: Frame): string =>
+  kind === 'last-heartbeat' ? `${number}` : `${number} or later`;
 
 /** Returns the large figure, and what it counts. */
 export function countOf(frame: Frame): [string, string] {
@@ -213,7 +247,7 @@ export function countOf(frame: Frame): [string, string] {
   if (isAboutMembers(frame)) return [figure, `${agree('knows', 'know')} that ${newsOf(frame)}`];
   // After a restart, a lower number is the newer one.
   const isNamed = frame.number !== undefined && !frame.faultsBefore?.down[frame.subject.id];
-  const news = isNamed ? `number ${frame.number} or later` : 'a new number';
+  const news = isNamed ? `number ${numbersOf(frame)}` : 'a new number';
   return [figure, `${agree('has', 'have')} ${news}`];
 }
 
@@ -233,6 +267,13 @@ export function ruleOf({ rules, nodes, subject: { name } }: Frame, hasCards: boo
     return `${name} is suspected after a timeout, or once its number is unusually old.`;
   const limit = duration(rules.suspect_after_ms);
   return `After a timeout, or ${limit} without news, ${name} is suspected.`;
+}
+
+/** Explains the timeouts of a ring without traffic. A node does not report which request it was. */
+export function backgroundTimeouts(frame: Frame): string {
+  return suspecting(frame).some(({ suspicion }) => suspicion?.isTimeout)
+    ? 'Without shoppers, background requests can still time out, such as anti-entropy’s.'
+    : '';
 }
 
 /** Says what the dashed arrows are. An older node's message may have been gossip. */

@@ -1,11 +1,14 @@
 /** Presents a live ring to the picture of gossip, and remembers the changes that it can replay. */
 
-import { GossipRecording } from '../../live/observing/gossip-recording';
+import { GossipLogs } from '../../live/observing/gossip-logs';
+import type { GossipRecording } from '../../live/observing/gossip-recording';
 import { partitionOf } from '../../live/observing/members';
 import { channelsOf } from '../../live/observing/transports';
 import type { LiveRing } from '../../live/ring';
 import {
+  type Absence,
   areSameFaults,
+  type Change,
   type Faults,
   type GossipNode,
   type Recording,
@@ -18,6 +21,8 @@ const FAULTS_MAX = 64;
 const DEPARTED_MAX = 8;
 /** The page notices a join or a removal within this time, even if it polls a quiet ring. */
 const NOTICE_MS = 5_000;
+/** The page notices the failures of one command within this time. */
+const TOGETHER_MS = 1_000;
 
 /** `turn` is where the ring's picture draws it. */
 type PlacedNode = GossipNode & { turn: number };
@@ -26,13 +31,15 @@ export class LiveGossip implements GossipRing {
   #faults: Faults[] = [];
   #members: PlacedNode[] = [];
   #departed: PlacedNode[] = [];
-  #change: Required<Topic> | undefined;
+  #change: Change | undefined;
   #changedAt = 0;
   /** When a report last showed the present members. A hidden page gets none. */
   #reportedAt = 0;
   #recording: GossipRecording | undefined;
+  readonly #logs: GossipLogs;
 
   constructor(private readonly live: LiveRing) {
+    this.#logs = new GossipLogs(live);
     live.on('reported', () => this.#observe());
   }
 
@@ -72,7 +79,14 @@ export class LiveGossip implements GossipRing {
     );
     const cuts = from.length > 0 ? [{ from, to, one_way: false }] : [];
     const faults: Faults = { kind: 'faults', at_ms, cuts, down: Object.fromEntries(down) };
+    this.#logs.onReported();
     if (areSameFaults(this.#faults.at(-1), faults)) return;
+    // A kill by a key or a script was never on offer, but its node's last heartbeat may still spread.
+    const recent = this.#failures().filter(({ from_ms }) => from_ms > at_ms - TOGETHER_MS);
+    const killed = members.filter(({ id, state }) => state === 'killed' && !wasKilled(id));
+    const isRecorded = [...recent, ...killed].some(({ id }) => this.#logs.has(id));
+    if (killed[0] && !isRecorded) this.expectKill(killed[0].name);
+    this.#logs.onFaults(faults);
     // Nodes that are still starting have no fault.
     this.#faults = [...(isSettled ? this.#faults : []), faults].slice(-FAULTS_MAX);
     this.#recording?.onFaults(faults);
@@ -90,23 +104,46 @@ export class LiveGossip implements GossipRing {
     ].sort((a, b) => a.turn - b.turn);
   }
 
-  latestChange(since_ms = 0): Required<Topic> | undefined {
+  latestChange(since_ms = 0): Change | undefined {
     return this.#changedAt >= since_ms ? this.#change : undefined;
   }
 
   /** Returns the replay of the latest failure that lasts, or else a node that is cut off. */
   latestFault(): Topic | undefined {
-    const { down = {}, cuts: [cut] = [] } = this.#faults.at(-1) ?? {};
+    const [cut] = this.#faults.at(-1)?.cuts ?? [];
+    const latest = this.#failures().at(-1);
+    if (latest) return { about: latest.name, replay: { kind: 'fault', from_ms: latest.from_ms } };
+    return cut && { about: this.#members.find(({ id }) => cut.from.includes(id))?.name };
+  }
+
+  latestFailure(about?: string): Topic | undefined {
+    const all = this.#failures().filter(({ name }) => name === (about ?? name));
+    const latest_ms = all.at(-1)?.from_ms ?? 0;
+    // Of a data centre's nodes, the one that has been recorded from before its kill shows the most.
+    const together = all.filter(({ from_ms }) => from_ms > latest_ms - TOGETHER_MS);
+    const failure = together.findLast(({ id }) => this.#logs.has(id)) ?? all.at(-1);
+    if (!failure) return undefined;
+    // A node that only the page cannot reach may still be sending heartbeats.
+    const kind = failure.absence === 'crashed' ? 'failure' : 'fault';
+    return { about: failure.name, replay: { kind, from_ms: failure.from_ms } };
+  }
+
+  /** Asks the nodes to record this one's heartbeats, so that its failure can be replayed. */
+  expectKill(name: string): void {
+    const { isSettled, room } = this.live;
+    const member = this.live.member(name);
+    if (member && isSettled && !room) this.#logs.expectKill(member.id);
+  }
+
+  /** Returns the members that are down, in the order of their failures. */
+  #failures(): { id: number; name: string; absence: Absence; from_ms: number }[] {
+    const { down = {} } = this.#faults.at(-1) ?? {};
     const failures = this.#members.flatMap(({ id, name }) => {
       const first = this.#faults[this.#faults.findLastIndex((it) => !(id in it.down)) + 1];
-      return id in down && first
-        ? { about: name, replay: { kind: 'fault', from_ms: first.at_ms } as const }
-        : [];
+      const absence = down[id];
+      return absence && first ? { id, name, absence, from_ms: first.at_ms } : [];
     });
-    const latest = failures.sort((a, b) => a.replay.from_ms - b.replay.from_ms).at(-1);
-    return (
-      latest ?? (cut && { about: this.#members.find(({ id }) => cut.from.includes(id))?.name })
-    );
+    return failures.sort((a, b) => a.from_ms - b.from_ms);
   }
 
   record(about: number, from_ms: number): Recording {
@@ -114,9 +151,8 @@ export class LiveGossip implements GossipRing {
       0,
       this.#faults.findLastIndex(({ at_ms }) => at_ms <= from_ms),
     );
-    const recording = new GossipRecording(about, this.#faults.slice(first));
+    const recording = this.#logs.follow(about, this.#faults.slice(first));
     this.#recording = recording;
-    this.live.reports?.listenToGossip(recording);
     void this.live.reports?.refresh();
     return async () =>
       recording.read(this.live.members.flatMap(({ id, state }) => (state === 'up' ? id : [])));
@@ -124,6 +160,6 @@ export class LiveGossip implements GossipRing {
 
   release(): void {
     this.#recording = undefined;
-    this.live.reports?.listenToGossip(undefined);
+    this.#logs.release();
   }
 }

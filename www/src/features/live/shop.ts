@@ -38,7 +38,7 @@ const OVERRULING: readonly Statement['is'][] = [
 
 const NO_SHOPPERS = 'No shoppers are running.';
 
-interface ShopLinks extends Pick<Abilities, 'pictures' | 'otherShop'> {
+interface ShopLinks extends Pick<Abilities, 'pictures' | 'otherShop' | 'expectKill'> {
   /** Opens the dialog that replaces the browser's own ring. */
   chooseSize?(nodes?: number): void;
 }

@@ -65,8 +65,12 @@ function card(ring: ShopRing, situation: ShopSituation, zone: Card): TemplateRes
       >${label}</button>`;
   const other = ({ label, act }: Offer) =>
     html`<button class="btn" @click=${act}>${label}</button>`;
+  const offerKill = ({ target }: Event) => {
+    const victim = nodes.find((node) => !down.has(node));
+    if (victim && (target as HTMLDetailsElement).open) ring.can.expectKill?.(victim);
+  };
   return html`<li class=${isCutOff ? 'is-cut-off' : ''}>
-    <details class="zone-card ${trouble ? 'has-fault' : ''}" @focusout=${closeOnBlur} @keydown=${keys}>
+    <details class="zone-card ${trouble ? 'has-fault' : ''}" @toggle=${offerKill} @focusout=${closeOnBlur} @keydown=${keys}>
       <summary><b>${name}</b><i class="caret"></i> <em>${trouble}</em>
         ${place && !absence ? html`<span class="zone-place">${place}</span>` : nothing}
         <span class="zone-nodes">${nodes.length > DISCS_MAX ? [dot, `${up} of ${nodes.length} up`] : nodes.map(disc)}</span></summary>

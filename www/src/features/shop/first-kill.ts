@@ -63,7 +63,7 @@ export class FirstKill {
         this.page.changed();
         return offer.act();
       };
-      return { label: offer.label, act };
+      return { ...offer, act };
     }
     return undefined;
   }
@@ -78,7 +78,8 @@ export class FirstKill {
     }
     const [node, { begin }] = [neighbourToKill(situation), FAULTS.kill];
     if (!node) return undefined;
-    return { label: `${begin.label(node)} too`, act: () => this.ring.act(begin.commands([node])) };
+    const act = () => this.ring.act(begin.commands([node]));
+    return { label: `${begin.label(node)} too`, act, kills: node };
   }
 
   #drop(step: Step | undefined): void {

@@ -41,6 +41,9 @@ export class ShopPanels {
     const situation = this.ring.situation();
     if (!situation) return;
     this.things.observe(situation);
+    const { expectKill } = this.ring.can;
+    const victim = expectKill && this.prompt(situation)?.offer?.kills;
+    if (victim) expectKill(victim);
     const { word, loss } = headline(situation);
     const status = [word, loss && 'with a loss'].filter(Boolean).join(', ');
     if (status === this.#announced) return;

@@ -5,6 +5,7 @@ import { hasLostDisk, memberCount } from '../../ui/shop/health-words';
 import type { Abilities, ShopSituation } from '../../ui/shop/shop-ring';
 import { NEVER_RETURNS } from './never-returns';
 import { growth } from './scaling';
+import { SILENT_FAILURE } from './silent-failure';
 import {
   CUT_OFF_ZONE,
   costOfFault,
@@ -68,9 +69,12 @@ export function tasksFor(situation: ShopSituation, can: Abilities): readonly Tas
   const ofAbsence = hasSpare ? [NEVER_RETURNS] : [];
   // Only a run that can be rewound invites a loss.
   const ofDisks = can.clock ? [LOSE_DISK, ...ofAbsence, LOSE_CART] : [LOSE_ANY_DISK];
+  const hasHeartbeats = situation.settings.failure_detection === 'gossip';
+  const showsGossip = hasHeartbeats && memberCount(situation) > 1 && can.pictures?.();
   return [
     ...(powerCuts?.server ? [STOP_SERVER] : []),
     ...(mayKill ? [KILL] : []),
+    ...(mayKill && showsGossip ? [SILENT_FAILURE] : []),
     ...(refusingFaults.length === 0 ? ofWholeRing : []),
     // A shop of an earlier release has no capacity.
     ...(can.setTraffic && situation.report.load ? [SERVE_RUSH] : []),

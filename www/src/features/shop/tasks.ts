@@ -16,7 +16,7 @@ import {
   hasLostDisk,
   isOverloaded,
 } from '../../ui/shop/health-words';
-import type { PowerCut, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
+import type { Abilities, PowerCut, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
 import { scalingResult } from './rush-words';
 import { costText, gainText, savedText } from './words';
 
@@ -24,6 +24,8 @@ export interface Invitation {
   text: string;
   label: string;
   commands(ring: ShopRing): Command[] | Promise<Command[]>;
+  /** A node that the commands kill. */
+  kills?: string;
 }
 
 export interface Task {
@@ -40,7 +42,7 @@ export interface Task {
    * Once it has begun: returns what the run has shown, or '' if the task is not done. `earlier` is
    * the task's stored result.
    */
-  result(situation: ShopSituation, earlier?: string): string;
+  result(situation: ShopSituation, earlier?: string, can?: Abilities): string;
 }
 
 /** Fewer cart changes than these give no meaningful share. */
@@ -100,6 +102,7 @@ export const KILL: Task = {
     text: `Each ${situation.ring.nodes.length > DISCS_MAX ? 'outer dot' : 'dot'} is a cart, stored on ${count(situation.n, 'node')}. Click a node and kill it: will shoppers notice?`,
     label: FAULTS.kill.begin.label(someNode(situation)),
     commands: () => FAULTS.kill.begin.commands([someNode(situation)]),
+    kills: someNode(situation),
   }),
   isBegun(situation) {
     const nodes = killed(situation);
@@ -122,6 +125,7 @@ export const LOSE_ZONE: Task = {
     text: 'If a whole data centre loses power, can the rest of the ring serve its shoppers?',
     label: `Switch ${lastZone(situation).name} off`,
     commands: () => FAULTS.kill.begin.commands(lastZone(situation).nodes),
+    kills: lastZone(situation).nodes[0],
   }),
   isBegun: (situation) => isOneZone(situation, killed(situation)),
   result: costOfFault,
@@ -182,6 +186,7 @@ export const LOSE_DISK: Task = {
     text: 'If a node loses everything that it stored, can repair refill it?',
     label: `Lose ${someNode(situation)}’s disk`,
     commands: () => FAULTS.erase.begin.commands([someNode(situation)]),
+    kills: someNode(situation),
   }),
   isBegun: (situation) => hasLostDisk(situation) && !hasLoss(situation),
   result(situation) {

@@ -9,6 +9,7 @@ import { FirstKill } from './first-kill';
 import { NEVER_RETURNS, whileAbsent } from './never-returns';
 import { isMeasured, rushSentence } from './rush-words';
 import { growth } from './scaling';
+import { SILENT_FAILURE, whileSilent } from './silent-failure';
 import { tasksFor } from './task-list';
 import { KILL, leadsToTable, SERVE_RUSH, type Task } from './tasks';
 import { loadTicks, saveTicks } from './ticks';
@@ -22,6 +23,8 @@ export class ThingsToTry {
   /** The start of the incident whose table the user has seen. */
   #compared: number | undefined;
   readonly #firstKill: FirstKill;
+  /** Whether a kill waits for the shoppers' last request. */
+  #isStoppingTraffic = false;
 
   constructor(
     private readonly ring: ShopRing,
@@ -41,7 +44,8 @@ export class ThingsToTry {
     this.#firstKill.observe(situation);
     for (const task of this.tasks(situation)) {
       const result =
-        task.isBegun(situation) && task.result(situation, this.results.get(task.title));
+        task.isBegun(situation) &&
+        task.result(situation, this.results.get(task.title), this.ring.can);
       if (!result || result === this.results.get(task.title)) continue;
       this.results.set(task.title, result);
       if (this.page.resultsKey) saveTicks(this.results, this.page.resultsKey);
@@ -80,6 +84,8 @@ export class ThingsToTry {
       const text = 'This run has reached its time limit. You can still rewind it.';
       return { text, offer: this.#startOver };
     }
+    if (this.#isStoppingTraffic)
+      return { text: 'The shoppers are finishing their last requests…', waiting: 'Waiting…' };
     const { report, incident, impairments } = situation;
     const { word } = headline(situation);
     if (isUnderLoad(report, incident) && word !== 'Degraded' && impairments.length === 0) {
@@ -103,6 +109,8 @@ export class ThingsToTry {
     if (absence) return absence;
     const offer = isOver ? this.#next(situation) : this.#nextStep(situation);
     const text = sentenceOf(situation);
+    const silence = task === SILENT_FAILURE && whileSilent(this.ring, situation, text);
+    if (silence) return silence;
     const picture = !this.#isChosen(situation) && this.#firstKill.step(situation);
     if (picture) return { text, offer: picture };
     if (offer || word === 'Recovering' || !this.ring.can.returnUnaided) return { text, offer };
@@ -115,12 +123,25 @@ export class ThingsToTry {
     const task = this.current(situation);
     const powerCut = task.powerCut?.(situation);
     if (powerCut) return powerCut;
-    const { text, label, commands } = task.invitation(situation);
+    const { text, label, commands, kills } = task.invitation(situation);
     const act = async () => {
+      if (task === SILENT_FAILURE && kills) return this.#killSilently(kills, situation);
       if (task === KILL) this.#firstKill.restart();
       await ring.act(await commands(ring));
     };
-    return { text, offer: { label, act: () => act().catch(page.say) } };
+    return { text, offer: { label, kills, act: () => act().catch(page.say) } };
+  }
+
+  async #killSilently(node: string, situation: ShopSituation): Promise<void> {
+    this.#isStoppingTraffic = true;
+    // Otherwise the kill would count as the first task's.
+    this.choose(SILENT_FAILURE, situation);
+    try {
+      await this.ring.can.pictures?.()?.silentFailure(node);
+    } finally {
+      this.#isStoppingTraffic = false;
+      this.page.changed();
+    }
   }
 
   #rushStep(situation: ShopSituation): Offer | undefined {

@@ -66,7 +66,7 @@ function isQuery(query: Bookmark['query'] | undefined): boolean {
     }
     case 'gossip': {
       const { about = '', replay = { kind: 'fault', from_ms: 0 } } = query;
-      const hasKind = ['join', 'leave', 'fault'].includes(replay?.kind);
+      const hasKind = ['join', 'leave', 'fault', 'failure'].includes(replay?.kind);
       return (
         typeof about === 'string' &&
         hasKind &&

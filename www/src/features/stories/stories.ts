@@ -9,7 +9,7 @@ import { FAULTS } from '../../state/faults';
 import { isLearn } from '../../state/layout';
 import { plainText } from '../../state/node-marks';
 import { scriptUntil } from '../../state/runs';
-import type { Position, Topic } from '../../state/shop/gossip';
+import type { Detection, Position, Topic } from '../../state/shop/gossip';
 import {
   type ExampleKind,
   type Explanation,
@@ -100,6 +100,10 @@ export class Storyteller implements Stories {
 
   get isFollowingGossip(): boolean {
     return Boolean(this.page.gossip?.topic);
+  }
+
+  get detection(): Detection | undefined {
+    return this.page.gossip?.detection;
   }
 
   get isSearching(): boolean {
@@ -244,7 +248,11 @@ export class Storyteller implements Stories {
       const { about, replay, position } = query;
       const isPast = (ms = Infinity) => ms <= run.frame.now;
       const topic = isPast(replay?.from_ms) ? { about, replay } : { about };
-      return this.followGossip(topic, isPast(position?.from_ms) ? position : undefined);
+      const traffic = query.resumesTraffic === true ? { resumesTraffic: query.resumesTraffic } : {};
+      return this.followGossip(
+        { ...topic, ...traffic },
+        isPast(position?.from_ms) ? position : undefined,
+      );
     }
     const isPlaying = playback.player.playing;
     ui.unselect();

@@ -47,6 +47,24 @@ export class GossipRecording implements GossipListener {
     private pendingFaults: Faults[],
   ) {}
 
+  /** Returns a recording with the same reports, none of which may have been read. */
+  copy(faults: Faults[]): GossipRecording {
+    const copy = new GossipRecording(this.about, faults);
+    for (const [node, source] of this.#sources)
+      copy.#sources.set(node, { ...source, pending: [...source.pending], read: {} });
+    for (const node of this.olderNodes) copy.olderNodes.add(node);
+    copy.#rules = this.#rules;
+    return copy;
+  }
+
+  /** Drops all but the latest of the heartbeats that a node has reported. */
+  keepHeartbeats(node: number, count: number): void {
+    const source = this.#sources.get(node);
+    if (!source) return;
+    const old = new Set(source.pending.filter(({ kind }) => kind === 'heartbeat').slice(0, -count));
+    source.pending = source.pending.filter((event) => !old.has(event));
+  }
+
   queryFor(node: number): ReportQuery['gossip'] {
     const { incarnation, fromEvent } = this.#sources.get(node) ?? {};
     return { about: this.about, incarnation, fromEvent };

@@ -13,7 +13,23 @@ import type {
 export interface Topic {
   /** The node's name. Without one, the picture chooses. */
   about?: string;
-  replay?: { kind: 'join' | 'leave' | 'fault'; from_ms: number };
+  /** A `fault` begins at `from_ms`. A `failure` begins earlier, with the node's last heartbeat. */
+  replay?: { kind: 'join' | 'leave' | 'fault' | 'failure'; from_ms: number };
+  /** Set if the shop's traffic has been stopped for the picture, and returns when that closes. */
+  resumesTraffic?: true;
+}
+
+/** The replay of a join or a removal. */
+export type Change = Required<Pick<Topic, 'about' | 'replay'>>;
+
+/** What has made the others suspect a node, in a ring without traffic. */
+export interface Detection {
+  about: string;
+  /** How many suspicions an old heartbeat has begun, and how many a timeout. */
+  old: number;
+  timeouts: number;
+  /** Whether the node has been down ever since. */
+  isLasting: boolean;
 }
 
 /** One frame of a topic. A simulated ring can make it again. */
@@ -64,6 +80,9 @@ export interface Batch {
 
 /** A simulated ring runs up to `to_ms`. A real one returns whatever has been reported. */
 export type Recording = (to_ms: number) => Promise<Batch>;
+
+export const isChange = ({ replay }: Topic): boolean =>
+  replay?.kind === 'join' || replay?.kind === 'leave';
 
 export const NO_HEARTBEAT: Heartbeat = { incarnation: 0, number: 0 };
 

@@ -2,7 +2,7 @@
 
 import type { Command } from '../../engine/actions';
 import type { About, RequestOutcome } from '../../engine/types';
-import type { Position, Topic } from './gossip';
+import type { Detection, Position, Topic } from './gossip';
 
 /** A count of which the user can see an example. */
 export type ExampleKind = RequestOutcome | 'stale_or_missing' | 'after_loss' | 'returned' | 'lost';
@@ -18,6 +18,8 @@ export interface Stories {
   readonly isOpen: boolean;
   /** Whether the open story is the picture of gossip, which stays in the present and takes commands. */
   readonly isFollowingGossip: boolean;
+  /** What the picture of gossip has last shown of a failure without traffic. */
+  readonly detection: Detection | undefined;
   readonly isSearching: boolean;
   /** Whether the visitor's commands belong to `whatIf`, and not to the run. */
   readonly takesFaults: boolean;

@@ -13,6 +13,8 @@ import { stateEntries } from './key-states';
 export interface Offer {
   label: string;
   act(): unknown;
+  /** A node that it kills. */
+  kills?: string;
 }
 
 export interface PanelContent {

@@ -2,6 +2,7 @@
 
 import type { Command } from '../../engine/actions';
 import type { Ring, RunSettings } from '../../engine/types';
+import type { Detection } from '../../state/shop/gossip';
 import type { RecoveryPlayer } from '../../state/shop/recovery';
 import type { Situation } from '../../state/shop/situation';
 import type { Zone } from '../../state/shop/zones';
@@ -82,11 +83,24 @@ export interface Abilities {
   };
   /** Returns the offer to replay the run with the other placement of tokens, if there is one. */
   switchPlacement?(): Offer | undefined;
-  /** Returns what opens a followed write, the replay of how a fault was noticed, and a heartbeat. */
-  pictures?(): { write(): void; detection(): void; gossip(): void } | undefined;
+  pictures?(): Pictures | undefined;
+  /** Real nodes record a node's heartbeats only on request, so call it while a kill is on offer. */
+  expectKill?(node: string): void;
   /** The link from the simulated shop to the real one, or back. */
   otherShop?(): unknown;
   hosts?: Hosts;
+}
+
+/** Each opens a picture in place of the shop. */
+export interface Pictures {
+  write(): void;
+  /** The replay of how a fault was noticed. */
+  detection(): void;
+  gossip(): void;
+  /** Stops the traffic, waits for its last request, kills the node, and follows its gossip. */
+  silentFailure(node: string): Promise<void>;
+  /** What that picture has last shown. */
+  findings: Detection | undefined;
 }
 
 /** A data centre or, in a real ring without zones, a host. */
