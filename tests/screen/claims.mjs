@@ -6,7 +6,7 @@
 // `nodes`, which gives each name its `state`, `membership` and `copies`. A copy has `versions`, and
 // `hintFor` if it is a hint. A version has an `id`, a `value` and `isNewest`.
 
-import { isTrueAccount } from './account-claims.mjs';
+import { flawsOfAccount } from './witness.mjs';
 
 const same = (a, b) => JSON.stringify([...a].sort()) === JSON.stringify([...b].sort());
 const versionsOn = (node) => node.copies.flatMap(({ versions }) => versions);
@@ -88,7 +88,6 @@ const CLAIMS = {
     return newest.length > 0 && valuesOf(newest).length === 0;
   },
   empty: (truth) => named(truth, 'up').every((name) => versionsOn(truth.nodes[name]).length === 0),
-  account: (truth, { facts }, text) => isTrueAccount(truth, facts.request, text),
   refilling: (truth, { nodes }) =>
     nodes.every((name) => truth.nodes[name].isRefilling) &&
     truth.replicas.some((name) => versionsOn(truth.nodes[name]).length > 0),
@@ -165,9 +164,12 @@ const CLAIMS = {
 
 /** Returns what is false about a statement of the narrator, or nothing. */
 export function falsehoodOf(truth, statement, text) {
+  if (statement.is === 'account') {
+    const flaws = flawsOfAccount(truth, statement.facts, text);
+    return flaws[0] && `the narrator says ${text} (${flaws.join('; ')})`;
+  }
   const isTrue = CLAIMS[statement.is]?.(truth, statement, text);
-  const told = statement.is === 'account' ? text : JSON.stringify(statement);
-  return isTrue ? undefined : `the narrator says ${told}`;
+  return isTrue ? undefined : `the narrator says ${JSON.stringify(statement)}`;
 }
 
 /** A sentence may claim more than its statement, or promise what the main button does not do. */

@@ -3,8 +3,8 @@
 import { beforeAll, expect, test } from 'vitest';
 import { KILLS, REQUESTS, simulate } from '../e2e/support/simulated-kill';
 import { loadModule } from '../stack/world.mjs';
-import { isTrueAccount } from './account-claims.mjs';
 import { ALL, caption, finish, holdersOf, pauseAfter, withCart } from './held.mjs';
+import { flawsOfAccount } from './witness.mjs';
 
 beforeAll(loadModule);
 
@@ -32,7 +32,10 @@ test.each(ALL ? KILLS : KILLS.filter(isInSample))(
 
       // The account is true at once, because it has not waited for a replay.
       expect(one.narration().statement).toMatchObject({ is: 'account', facts: { request: op } });
-      expect(isTrueAccount(one.truth(), op, caption(one)), caption(one)).toBe(true);
+      const flawsOf = (text) => flawsOfAccount(one.truth(), { request: op }, text);
+      expect(flawsOf(caption(one)), caption(one)).toEqual([]);
+      for (const lie of ['F is down.', 'E lost the hint for B with its disk.'])
+        expect(flawsOf(`${caption(one)} ${lie}`)).toContain(`false: ${lie}`);
       expect(one.ring.run.snap.ops[0].outcome).toBe(op.outcome);
       await one.check();
     }),

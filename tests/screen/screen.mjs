@@ -26,7 +26,7 @@ export function flawOn(run, { statement, action }, versioning) {
   const roles = labels.map(({ lines }) => lines[0].text);
   const gap = roles.find((text) => /for($|,| ·)|\?/.test(text));
   return (
-    flawOf(textOf(statement), 280) ??
+    flawOf(textOf(statement), statement.is === 'account' ? 450 : 280) ??
     (action && flawOf(labelOf(action), 40)) ??
     (gap && `a card says “${gap}”`) ??
     // Under a record clock, siblings share one clock.

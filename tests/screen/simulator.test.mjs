@@ -148,6 +148,13 @@ async function visit(seed, told) {
       if (state === 'crashed') restarted.add(name);
     const narration = narrate(run, run.snap, ahead.current);
     const truth = { ...truthOf(run.snap, erasedAt, versioning === 'dotted'), restarted };
+    truth.replay = ({ request, outlook }) => ({
+      scenario: run.kept,
+      moved_ms: outlook.from_ms,
+      now_ms: run.snap.now,
+      key: CART,
+      request: request?.id,
+    });
     const problem = flawOn(run, narration) ?? falsehoodOn(run, narration, truth);
     if (problem) fail(problem);
     told[narration.statement.is] = (told[narration.statement.is] ?? 0) + 1;

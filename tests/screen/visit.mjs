@@ -54,6 +54,8 @@ export class Visit {
   hasHadHint = false;
   removed = new Set();
   restarted = new Set();
+  /** Each fault that a node has been seen with, as its kind and the node's name. */
+  faults = new Set();
   /** The key and value of every put that the page has seen succeed. */
   acknowledged = new Set();
   /** The names on the first side of the partition. */
@@ -172,7 +174,11 @@ export class Visit {
     for (const { key, value, kind, outcome } of this.ring.client.requests) {
       if (kind === 'put' && outcome === 'ok') this.acknowledged.add(`${key} ${value}`);
     }
-    for (const { name, isRunning } of machines) if (!isRunning) this.restarted.add(name);
+    for (const { name, isRunning, disk } of machines) {
+      if (!isRunning) this.restarted.add(name);
+      if (!isRunning) this.faults.add(`${disk.bytes.length > 0 ? 'kill' : 'erase'} ${name}`);
+      if (side) this.faults.add(`cut ${name}`);
+    }
 
     return {
       ...this,

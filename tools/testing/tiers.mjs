@@ -130,6 +130,7 @@ export const TIERS = {
       spec('lessons/present', 'window follows the wall'),
       spec('lessons/present', 'window that is loaded again'),
       spec('lessons/recovery', 'gossip goes on'),
+      spec('lessons/recovery', 'never the disc'),
       spec('real-rings/live', 'the first minute runs on six workers'),
       spec('real-rings/live', 'that an earlier release stored'),
       spec('real-rings/live-edge', 'runs on six Durable Objects'),

@@ -43,9 +43,9 @@ test('gossip goes on without a killed node, and the account says who has the new
   expect(await picturesAfter(page, () => ring.act('A', 'Kill A'))).toBeGreaterThan(2);
   const account = page.getByTestId('account');
   await expect(account).toContainText('No running node knows that New has joined');
-  await expect(account).toContainText('suspect A, because no new heartbeat arrived');
+  await expect(account).toContainText('Other nodes suspect A');
   expect(await picturesAfter(page, () => ring.button('Restart A').click())).toBeGreaterThan(2);
-  await expect(account).toContainText('All 24 running nodes know that New has joined');
+  await expect(account).toContainText('Every running node knows that New has joined');
 });
 
 test('a transfer waits for the joining node, and ends after its restart', async ({ page }) => {
@@ -59,6 +59,33 @@ test('a transfer waits for the joining node, and ends after its restart', async 
   );
   expect(await picturesAfter(page, () => ring.button('Restart F').click())).toBeGreaterThan(2);
   await expect(account).toContainText('F has all of its 80 keys. A transfer reached F');
+});
+
+test('the picture of an erased node shows the refill that the account names', async ({ page }) => {
+  const ring = await open(page, 9, 2);
+  await animations(page, 'skip');
+  await page.getByRole('button', { name: /Three/ }).click();
+  const picture = page.locator('svg.ring');
+  await expect(picture).toContainText('moved to F');
+  await ring.act('F', 'Lose the disk');
+  const account = page.getByTestId('account');
+  await expect(account).toContainText('It will restart empty');
+  await expect(picture).not.toContainText('moved to F');
+  await expect(picture.locator('.cargo')).toHaveCount(0);
+  await ring.button('Restart F').click();
+  await expect(account).toContainText('Anti-entropy refilled F from B, D and E');
+  await expect(picture).toContainText('keys repaired');
+  await expect(picture.locator('.cargo')).toHaveCount(3);
+});
+
+test('the word “A” is never the disc of node A', async ({ page }) => {
+  const ring = await open(page, 1, 9);
+  await animations(page, 'skip');
+  await ring.act('G', 'Kill G');
+  await ring.button('Restart G').click();
+  const account = page.getByTestId('account');
+  await expect(account).toContainText('G has its one key. A transfer reached G from A, B and C');
+  await expect(account.locator('.node-tag')).toHaveText([...'GGABC']);
 });
 
 test('anti-entropy refills an erased node', async ({ page }) => {

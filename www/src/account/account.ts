@@ -4,9 +4,12 @@
  * usually stored. Load it after the first paint.
  */
 
-import type { KeyView } from '../engine/types';
+import type { KeyView, Version } from '../engine/types';
 import { plainText } from '../state/node-marks';
+import type { Gap } from '../state/outlook/outlook';
+import { includes, versionText } from './copies';
 import type { Facts } from './facts';
+import { failuresText, lostHintsText, lostKeysText } from './harm';
 import { keyAccount } from './key';
 import { nodeAccount } from './node';
 import { readAccount } from './read';
@@ -14,33 +17,53 @@ import { recoveryTexts, spentHintsText } from './recovery';
 import { repairToCome, transferToCome } from './repair';
 import { ringAccount } from './ring';
 import { roleText } from './role';
-import { essential, joined, type Sentences } from './sentences';
+import { essential, joined, type KeySentences, type Sentences } from './sentences';
 import { writeAccount } from './write';
 
 /** Returns no sentence if the facts name neither a key nor a node. */
 export function sentencesOf(facts: Facts): Sentences {
-  const { view, node, outlook } = facts;
+  const { harm = [], ...topic } = topicOf(facts);
+  const worst = [lostKeysText(facts), ...harm, failuresText(facts), lostHintsText(facts)];
+  return { ...topic, harm: worst.filter(Boolean) };
+}
+
+function topicOf(facts: Facts): Sentences {
+  const { view, node, outlook, request } = facts;
   if (outlook?.ring) return ringAccount(facts, outlook, outlook.ring);
   if (!view) return node ? nodeAccount(facts, node) : { required: [] };
-  const { required, optional = [] } = copiesAccount(facts, view);
-  if (!outlook) return { required, optional };
-  const [gravest = '', ...others] = optional.filter(Boolean);
-  const recoveries = recoveryTexts(facts, outlook);
+  const told = copiesAccount(facts, view);
+  const { harm, required, optional = [], subject = view.alive, others = '' } = told;
+  if (!outlook) return { harm, required, optional: [...optional, essential(others)] };
+  const isSubject = ({ version }: Gap): boolean => includes(facts, subject, version);
+  const isWrite = request && request.kind !== 'get';
+  const isOneTopic = !others && (isWrite || subject.length === 1) && outlook.gaps.every(isSubject);
+  // Siblings can have the same value.
+  const nameOf = (version: Version): string =>
+    others &&
+    view.alive.length === 2 &&
+    !includes(facts, subject, version) &&
+    includes(facts, view.alive, version)
+      ? 'that version'
+      : versionText(version);
+  const details = optional.filter(Boolean);
+  const later = isOneTopic ? details.splice(1) : [];
   return {
+    harm,
     required,
     optional: [
-      ...recoveries.map(essential),
-      gravest,
-      essential(repairToCome(facts, outlook)),
+      ...recoveryTexts(facts, outlook).map(essential),
+      ...details,
+      essential(others),
+      essential(repairToCome(facts, outlook, isOneTopic ? undefined : nameOf)),
       essential(transferToCome(facts, view, outlook)),
       spentHintsText(outlook),
-      facts.request ? roleText(facts, view, facts.request, required.join(' ')) : '',
-      ...others,
+      request && !told.isNodeSpared ? roleText(facts, view, request) : '',
+      ...later,
     ],
   };
 }
 
-function copiesAccount(facts: Facts, view: KeyView): Sentences {
+function copiesAccount(facts: Facts, view: KeyView): KeySentences {
   const { request } = facts;
   if (!request) return keyAccount(facts, view);
   const account = request.kind === 'get' ? readAccount : writeAccount;

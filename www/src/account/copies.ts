@@ -1,7 +1,7 @@
 /** Tells the copies of one write from those of other writes of the same key. */
 
 import type { KeyView, OpView, Version } from '../engine/types';
-import { valueText } from '../state/text';
+import { shortened, valueText } from '../state/text';
 import { descendsFrom } from '../state/versions';
 import type { Facts } from './facts';
 
@@ -22,6 +22,14 @@ export interface Copies {
 export const holdersOf = ({ nodes, hints }: Copies): string[] => [
   ...new Set([...nodes, ...hints.map(({ holder }) => holder)]),
 ];
+
+const VALUE_CHARS_MAX = 24;
+
+export const quoted = (value: Version['value']): string =>
+  `“${shortened(valueText(value), VALUE_CHARS_MAX)}”`;
+
+export const versionText = ({ deleted, value }: Version): string =>
+  deleted ? 'the tombstone' : `the version ${quoted(value)}`;
 
 /** Returns where any of these versions is stored. */
 export function copiesOf(facts: Facts, view: KeyView, versions: readonly Version[]): Copies {

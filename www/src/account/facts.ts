@@ -4,6 +4,7 @@ import type { Snapshot } from '../engine/protocol';
 import type { KeyView, LostWrite, OpView, Version } from '../engine/types';
 import type { Outlook } from '../state/outlook/outlook';
 import type { RunView } from '../state/run-store';
+import { shortened } from '../state/text';
 import type { Versioning } from '../state/versions';
 
 /** An account is about the request if there is one, else about the key, and else about the node. */
@@ -21,6 +22,8 @@ export interface Facts {
   earlier?: readonly Version[];
   /** The acknowledged writes that the engine has found to be lost with disks or write buffers. */
   lost?: readonly LostWrite[];
+  /** In a what-if: when its first move was made. */
+  began_ms?: number;
   /** The node that the visitor has broken, or asked about. */
   node?: string;
   /** In a what-if: what has followed from the latest move, and what is still open. */
@@ -28,6 +31,11 @@ export interface Facts {
   /** Real nodes that may store more than they have reported. */
   unreported?: readonly string[];
 }
+
+export const isCart = ({ keyName }: Facts): boolean => /^cart[:-]/.test(keyName);
+
+export const keyText = (facts: Facts): string =>
+  isCart(facts) ? 'the cart' : shortened(facts.keyName);
 
 /** Returns the key's loss since a time. Of a lost write and its ancestors, the engine lists the newest. */
 export const lossSince = ({ lost, view }: Facts, ms: number): LostWrite | undefined =>

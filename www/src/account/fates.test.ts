@@ -5,7 +5,8 @@ import { Sim } from '../../pkg/dynamo_playground.js';
 import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import '../state/test-engine';
 import { accountOf } from './account';
-import { copiesOfWrite, keyFlaws, requestFlaws, truthOf } from './oracle.test-support';
+import { accountFlaws } from './oracle-judge.test-support';
+import { nodesOf, seenIn, Witness } from './oracle-witness.test-support';
 
 const NODES = [...'ABCDEF'];
 const FAULTS = {
@@ -25,13 +26,13 @@ const SENT_MS = 1000;
 async function start({ down, via, older, settings }) {
   const config = { ...FIRST_MINUTE.config, ...settings };
   const sim = new Sim(JSON.stringify({ ...FIRST_MINUTE, config }));
+  sim.monitorHealth();
   const issue = (command) => sim.command(JSON.stringify(command));
-  const truth = () => truthOf((reader, ...args) => sim[reader](...args));
   const context = older && issue({ put: { key: CART, value: older, via: 'A' } });
   sim.seek(SENT_MS - 50);
   for (const node of down) issue({ crash: { node } });
   sim.seek(SENT_MS);
-  const before = await truth();
+  const before = nodesOf(sim);
   const id = issue({ put: { key: CART, value: 'milk', via, client: 'Ann', context } });
   const tell = (more) =>
     accountOf({
@@ -40,9 +41,10 @@ async function start({ down, via, older, settings }) {
       view: sim.key(CART),
       keyName: CART,
       requests: sim.ops(),
+      lost: sim.healthReport().lost,
       ...more,
     });
-  return { sim, id, issue, truth, before, tell };
+  return { sim, id, issue, before, tell };
 }
 
 async function* cases(older, settings, starts = STARTS) {
@@ -60,28 +62,27 @@ async function* cases(older, settings, starts = STARTS) {
 
 /** Returns the account, and its flaws just after the fault, once it has settled, and after a read. */
 async function judge({ setup, at, node, kind }) {
-  const { sim, id, issue, truth, before, tell } = await start(setup);
+  const { sim, id, issue, before, tell } = await start(setup);
   const flaws = [];
-  const check = async (request, found) => {
-    const text = tell({ request, node });
-    flaws.push(...found(text, await truth()).map((flaw) => `${flaw}: ${text}`));
+  const witness = (name) => new Witness({ ...seenIn(sim, CART), before }, name);
+  const check = (name) => {
+    const text = tell({ request: name && sim.op(name), node });
+    flaws.push(...accountFlaws(witness(name), text).map((flaw) => `${flaw}: ${text}`));
     return text;
   };
-  const checkRequest = (name) =>
-    check(sim.op(name), (text, now) => requestFlaws(text, sim.op(name), before, now));
   sim.seek(at);
   issue(FAULTS[kind](node));
-  await checkRequest(id);
+  check(id);
   sim.seek(at + 3000);
-  const text = await checkRequest(id);
-  await check(undefined, (told, now) => keyFlaws(told, CART, sim.key(CART).alive, now));
-  const isStored = copiesOfWrite(sim.op(id), before, await truth()).length > 0;
+  const text = check(id);
+  check(undefined);
+  const isStored = witness(id).madeBy(sim.op(id)).length > 0;
   issue({ heal: {} });
   sim.seek(at + 23_000);
   const read = issue({ get: { key: CART, via: 'F', client: 'Ann' } });
   sim.seek(at + 26_000);
   const { versions } = sim.op(read);
-  const reading = await checkRequest(read);
+  const reading = check(read);
   const isTimeout = sim.op(id).outcome === 'timeout';
   if (!setup.older) {
     if (text.includes('is gone') !== (versions.length === 0))

@@ -1,21 +1,14 @@
 /** The account of a key's copies, for a fault that has hit no request. */
 
-import type { KeyView, LostWrite } from '../engine/types';
+import type { KeyView, LostWrite, OpView } from '../engine/types';
 import { markNode } from '../state/node-marks';
-import { shortened, valueText } from '../state/text';
 import { makerOf, wasDeleted } from '../state/versions';
-import { type Copies, copiesOf, holdersOf } from './copies';
-import { type Facts, lossSince } from './facts';
+import { type Copies, copiesOf, holdersOf, quoted, versionText } from './copies';
+import { type Facts, keyText, lossSince } from './facts';
+import { hasHarmed } from './harm';
 import { consequences, holdersText } from './placement';
-import { replicasOf } from './reach';
-import type { Sentences } from './sentences';
-
-export const VALUE_CHARS_MAX = 24;
-
-export const isCart = ({ keyName }: Facts): boolean => /^cart[:-]/.test(keyName);
-
-export const keyText = (facts: Facts): string =>
-  isCart(facts) ? 'the cart' : shortened(facts.keyName);
+import { absenceOf, isReachable, replicasOf } from './reach';
+import type { KeySentences } from './sentences';
 
 /** Says who stores the versions that no other supersedes. */
 export function newestText(facts: Facts, view: KeyView): string {
@@ -26,8 +19,9 @@ export function newestText(facts: Facts, view: KeyView): string {
   }
   const [version, sibling] = view.alive;
   if (sibling) return siblingsText(facts, view, copies);
-  const newest = lossOf(facts) ? `an older version of ${key}` : `the newest version of ${key}`;
-  return `${holdersText(facts, copies, version?.deleted ? `the tombstone of ${key}` : newest)}.`;
+  if (version?.deleted) return `${holdersText(facts, copies, `the tombstone of ${key}`)}.`;
+  const older = `the older version ${quoted(version?.value)}`;
+  return `${holdersText(facts, copies, lossOf(facts) ? older : `the newest version of ${key}`)}.`;
 }
 
 function siblingsText(facts: Facts, view: KeyView, copies: Copies): string {
@@ -42,29 +36,41 @@ function siblingsText(facts: Facts, view: KeyView, copies: Copies): string {
   return `${holders}.${isOnlyHinted ? ' A concurrent version exists only as a hint.' : ''}`;
 }
 
+const lastAcknowledged = ({ requests, view }: Facts): OpView | undefined =>
+  requests.find(
+    ({ key, kind, outcome }) => key === view?.key && kind !== 'get' && outcome === 'ok',
+  );
+
 /** Returns the key's lost write, unless a write has been acknowledged since. */
 function lossOf(facts: Facts): LostWrite | undefined {
-  const write = facts.requests.find(
-    ({ key, kind, outcome }) => key === facts.view?.key && kind !== 'get' && outcome === 'ok',
-  );
+  const write = lastAcknowledged(facts);
   if (write) return lossSince(facts, write.started_ms);
   return facts.view?.alive.length === 0 ? lossSince(facts, 0) : undefined;
 }
 
 /** Says that the key's last acknowledged write is lost, or that a deleted value is back. */
 export function anomalyText(facts: Facts, view: KeyView): string {
-  if (view.alive.some((one) => wasDeleted(facts.requests, view.key, one)))
-    return 'That value was deleted, but it is back, because no tombstone is left.';
+  const revived = view.alive.find((one) => wasDeleted(facts.requests, view.key, one));
+  if (revived)
+    return `The value ${quoted(revived.value)} was deleted, but it is back, because no tombstone is left.`;
   const loss = lossOf(facts);
   if (!loss) return '';
-  const what =
-    loss.value === null
-      ? 'delete'
-      : `write of “${shortened(valueText(loss.value), VALUE_CHARS_MAX)}”`;
+  const what = loss.value === null ? 'delete' : `write of ${quoted(loss.value)}`;
   return `The acknowledged ${what} is lost.`;
 }
 
-export function keyAccount(facts: Facts, view: KeyView): Sentences {
+/** Describes a key of which no node has a copy, although none was lost. */
+function emptyTexts(facts: Facts, view: KeyView): string[] {
+  const { node, snap } = facts;
+  if (snap.live || lastAcknowledged(facts)?.kind !== 'delete') return [newestText(facts, view)];
+  const absence = node && absenceOf(facts, node);
+  return [
+    `No node stores ${keyText(facts)}: it was deleted, and its tombstones have been collected.`,
+    absence ? `${markNode(node)} is ${absence}, but has no old copy to bring back.` : '',
+  ];
+}
+
+export function keyAccount(facts: Facts, view: KeyView): KeySentences {
   const { node, snap } = facts;
   const copies = copiesOf(facts, view, view.alive);
   const holders = view.holders.map((holder) => snap.ring.nodes[holder.node]?.name);
@@ -75,12 +81,22 @@ export function keyAccount(facts: Facts, view: KeyView): Sentences {
     ...holders,
     ...(write?.answers.map((answer) => answer.node) ?? []),
   ];
-  const isBystander = node && !involved.includes(node);
+  const isBystander = node && !involved.includes(node) && !hasHarmed(facts);
   const opening = isBystander ? [`${markNode(node)} is not a replica of ${keyText(facts)}.`] : [];
   const anomaly = anomalyText(facts, view);
-  const isStored = holdersOf(copies).length > 0;
-  return {
-    required: [...(anomaly ? [] : opening), newestText(facts, view), ...(anomaly ? [anomaly] : [])],
-    optional: isStored ? consequences(facts, view, copies, write) : [],
-  };
+  if (holdersOf(copies).length === 0 && !anomaly)
+    return { required: [...opening, ...emptyTexts(facts, view)] };
+  const required = [...(anomaly ? [] : opening), newestText(facts, view)];
+  // Of several siblings, the one with the fewest reachable copies is at risk.
+  const [rarest] = view.alive
+    .map((one) => ({ one, own: copiesOf(facts, view, [one]) }))
+    .sort((a, b) => reachableIn(facts, a.own) - reachableIn(facts, b.own));
+  const isAlike = JSON.stringify(rarest?.own) === JSON.stringify(copies) && view.alive.length > 1;
+  const name = rarest && (sibling || lossOf(facts)) ? versionText(rarest.one) : 'it';
+  const it = isAlike ? 'them' : name;
+  const optional = rarest ? consequences(facts, view, rarest.own, write, it) : [];
+  return { harm: [anomaly], required, optional };
 }
+
+const reachableIn = (facts: Facts, { nodes }: Copies): number =>
+  nodes.filter((name) => isReachable(facts, name)).length;

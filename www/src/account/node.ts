@@ -1,7 +1,7 @@
 /** The account of a node, for a picture that shows no key. */
 
 import { counted, plural } from '../../shared/prose.ts';
-import { isCrash } from '../engine/actions';
+import { emptiedNodes } from '../engine/actions';
 import type { Version } from '../engine/types';
 import { markNode } from '../state/node-marks';
 import { descendsFrom } from '../state/versions';
@@ -9,6 +9,7 @@ import { includes } from './copies';
 import type { Facts } from './facts';
 import { absenceOf, isReachable } from './reach';
 import type { Sentences } from './sentences';
+import { refillText } from './transfer';
 
 export function nodeAccount(facts: Facts, name: string): Sentences {
   const { state, actions, live } = facts.snap;
@@ -17,12 +18,11 @@ export function nodeAccount(facts: Facts, name: string): Sentences {
   const node = state.nodes[name];
   // The page knows only what real nodes store of the selected key.
   if (!node || live) return { required: [`${status}.`] };
-  const crash = actions.findLast((one) => isCrash(one) && one.nodes.includes(name));
-  if (absence === 'down' && crash?.kind === 'erase') {
+  if (absence === 'down' && emptiedNodes(actions).includes(name)) {
     const refill = facts.outlook?.settings.anti_entropy
       ? 'Then anti-entropy can'
       : 'Only repairs and new writes can';
-    const next = `It will restart empty. ${refill} refill it.`;
+    const next = `It will restart empty. ${refill} refill ${refillText(facts, name)}.`;
     return { required: [`${status}, and has lost its disk.`, next] };
   }
   const keys = Object.entries(node.keys);

@@ -1,11 +1,11 @@
 /** The form of the oracle's rules: a pattern for a sentence, and what must be true if it is said. */
 
 import type { Version } from '../engine/types';
-import type { Witness } from './oracle-witness.test-support';
+import { copiesIn, type Witness } from './oracle-witness.test-support';
 
 /** What the earlier sentences of an account have established. */
-export interface Reading {
-  run: Witness;
+export interface Reading<Run extends Witness = Witness> {
+  run: Run;
   text: string;
   /** The versions that "it" stands for. */
   it: Version[];
@@ -13,14 +13,19 @@ export interface Reading {
   counted?: { node: string; missing: string[]; isDone(nodes: Witness['nodes']): boolean };
   /** The news that has been reported. */
   news?: { node: string; at_ms: number; knows(nodes: Witness['nodes'], name: string): boolean };
+  /** Whether the request's outcome has been told, and who stores the versions. */
+  isHeard?: boolean;
+  isPlaced?: boolean;
+  /** The nodes whose absence has been told. */
+  absent: string[];
   /** The nodes whose recovery has been named. */
   recovered: string[];
   /** The nodes of which it has been said that something has not happened yet. */
   awaited: string[];
 }
 
-export type Check = (reading: Reading, ...groups: string[]) => boolean;
-export type Clause = [pattern: RegExp, check: Check];
+type Check<Run extends Witness> = (reading: Reading<Run>, ...groups: string[]) => boolean;
+export type Clause<Run extends Witness = Witness> = [pattern: RegExp, check: Check<Run>];
 
 const NAME = String.raw`(?!No\b|The\b|It\b|That\b)[A-Z][A-Za-z]*\d*`;
 const PARTS = {
@@ -31,19 +36,23 @@ const PARTS = {
   '<absent>': '(?:is|are|cannot be) (down|paused|cut off|removed|reached)',
   '<request>': String.raw`((?:[\w ’]+’s|[Yy]our|[Tt]he) (?:write|read|delete))`,
   '<key>': String.raw`(?:the cart|[^\s,]+)`,
+  '<it>': '(it|them|the tombstone|the version “.*”)',
   '<client>': String.raw`[\w ’]+`,
 };
 
 /** A pattern matches a whole sentence, without its full stop. A group that is left out is empty. */
-export function clause(pattern: string, check: Check): Clause {
+export function clause<Run extends Witness = Witness>(
+  pattern: string,
+  check: Check<Run>,
+): Clause<Run> {
   const source = pattern.replace(/<\w+>/g, (part) => PARTS[part as keyof typeof PARTS]);
   return [new RegExp(`^${source}$`), check];
 }
 
 /** Returns whether a sentence is true, or nothing if no clause knows it. */
-export function verdictOf(
-  clauses: readonly Clause[],
-  reading: Reading,
+export function verdictOf<Run extends Witness>(
+  clauses: readonly Clause<Run>[],
+  reading: Reading<Run>,
   sentence: string,
 ): boolean | undefined {
   for (const [pattern, check] of clauses) {
@@ -70,5 +79,25 @@ export function isAt(at_ms: number, from_ms: number, time: string): boolean {
 }
 
 /** Checks "A and B are down", with "reached" for "cannot be reached". */
-export const areAbsent = ({ run }: Reading, names: string, how: string): boolean =>
-  list(names).every((name) => (how === 'reached' ? run.isAbsent(name) : run.status(name) === how));
+export function areAbsent({ run, absent }: Reading, names: string, how: string): boolean {
+  absent.push(...list(names));
+  return list(names).every((name) =>
+    how === 'reached' ? run.isAbsent(name) : run.status(name) === how,
+  );
+}
+
+/** Whether a quotation, which may be shortened, is of this value. */
+export const isQuoted = (quotation: string, value: unknown): boolean =>
+  quotation.endsWith('…”')
+    ? String(value).startsWith(quotation.slice(1, -2))
+    : quotation === `“${value}”`;
+
+/** Returns the versions that "it" stands for, or those that a sentence names in its place. */
+export function versionsNamed({ run, it }: Reading, words: string): Version[] {
+  if (['it', 'them', 'that version'].includes(words)) return it;
+  const stored = copiesIn(run.nodes, run.key).flatMap(({ versions }) => versions);
+  const quotation = /“.*”/.exec(words)?.[0];
+  return stored.filter(({ deleted, value }) =>
+    quotation ? !deleted && isQuoted(quotation, value) : deleted,
+  );
+}

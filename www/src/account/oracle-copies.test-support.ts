@@ -1,15 +1,21 @@
 /** The sentences about who stores a version of the key in the picture, and what follows. */
 
 import type { Version } from '../engine/types';
-import { areAbsent, type Clause, clause, list, type Reading } from './oracle-clause.test-support';
+import {
+  areAbsent,
+  type Clause,
+  clause,
+  isQuoted,
+  list,
+  type Reading,
+  versionsNamed,
+} from './oracle-clause.test-support';
 import { isLost, lastAcknowledged } from './oracle-requests.test-support';
 import { copiesIn, descends, same, type Witness } from './oracle-witness.test-support';
 
-const unique = (run: Witness, versions: Version[]): number => new Set(versions.map(run.idOf)).size;
-
 const hasLoss = (run: Witness): boolean => {
   const write = lastAcknowledged(run);
-  return write?.kind === 'put' && isLost(run, write);
+  return write ? write.kind === 'put' && isLost(run, write) : run.hasEarlierLoss;
 };
 
 /** Returns the versions that some words stand for, or nothing if they misname them. */
@@ -28,15 +34,16 @@ function versionsCalled({ run, it }: Reading, what: string): Version[] | undefin
     const isTombstone = missed.every(({ deleted }) => deleted);
     return isTombstone === what.includes('tombstone') ? missed : undefined;
   }
-  const stored = unique(
-    run,
-    newest.filter((one) => run.copiesOf([one]).some(({ owner }) => !owner)),
-  );
+  if (what.startsWith('the older')) {
+    const isOlder =
+      newest.length === 1 && hasLoss(run) && isQuoted(what.slice(18), newest[0]?.value);
+    return isOlder ? newest : undefined;
+  }
+  const stored = newest.filter((one) => run.copiesOf([one]).some(({ owner }) => !owner)).length;
   const isSingle = newest.length === 1;
   const isDeleted = Boolean(newest[0]?.deleted);
   const fits = {
-    'the newest version': isSingle && !isDeleted && !hasLoss(run),
-    'an older version': isSingle && !isDeleted && hasLoss(run),
+    'the newest version': isSingle && !isDeleted && !(lastAcknowledged(run) && hasLoss(run)),
     'the tombstone': isSingle && isDeleted,
     'concurrent versions': newest.length > 1 && stored !== 1,
     'one version': newest.length > 1 && stored === 1,
@@ -60,6 +67,7 @@ function isPlacement(reading: Reading, said: Placement): boolean {
   const versions = versionsCalled(reading, said.what);
   if (!versions) return false;
   reading.it = versions;
+  reading.isPlaced = true;
   const copies = run.copiesOf(versions);
   const hints = copies.filter(({ owner }) => owner);
   const awaited = list(said.awaited);
@@ -100,16 +108,19 @@ const isUncovered = ({ run, it }: Reading, name: string): boolean =>
   run.replicas().includes(name) &&
   run.copiesOf(it).every(({ node, owner }) => (owner || node) !== name);
 
-/** Returns the copies of the key that a node had just before it lost its disk. */
-const erasedCopies = ({ run }: Reading, name: string) =>
-  run.actions
-    .filter(({ kind, nodes }) => kind === 'erase' && nodes.includes(name))
-    .flatMap(({ from_ms }) => copiesIn(run.at(from_ms - 1e-4), run.key))
-    .filter(({ node }) => node === name);
+/** A sentence whose last group, or the one at `index`, names its version. Siblings may have equal values. */
+const about = (pattern: string, check: Clause[1], index = -1): Clause =>
+  clause(pattern, (reading, ...groups) => {
+    const words = groups.at(index) || 'it';
+    const named = versionsNamed(reading, words);
+    if (words === 'it') return check(reading, ...groups);
+    const holds = (one: Version): boolean => check({ ...reading, it: [one] }, ...groups);
+    return words === 'them' ? named.every(holds) : named.some(holds);
+  });
 
 const WHAT =
-  '(it|its tombstone|a (?:version|tombstone) that the read lacks|(?:the newest version|an older version|the tombstone|concurrent versions|one version) of <key>)';
-const OPENING = '(Yet |That is stale: |)';
+  '(it|its tombstone|a (?:version|tombstone) that the read lacks|the older version “.*”|(?:the newest version|the tombstone|concurrent versions|one version) of <key>)';
+const OPENING = '(Yet |So far, |That is stale: |)';
 const HINTS = '(?:a hint|hints) (?:for <nodes>|until <nodes> returns?)';
 const ENDING =
   '((?:, unless that is an equal write’s copy)?(?:, but another write has superseded it)?)';
@@ -130,7 +141,8 @@ export const COPY_CLAUSES: Clause[] = [
   clause('Another write has superseded it', ({ run, it }) => {
     const own = run.request?.versions ?? [];
     const isBelow = (old: Version): boolean => run.newest.some((one) => descends(one, old));
-    return it.length === 0 && run.newest.length > 0 && own.every(isBelow);
+    const isStored = it.some((one) => run.isAmong(run.newest, one));
+    return !isStored && run.newest.length > 0 && own.every(isBelow);
   }),
   clause('No node has anything newer', ({ run }) =>
     run.newest.every((one) => one.deleted || run.isAmong(run.request?.versions ?? [], one)),
@@ -139,23 +151,73 @@ export const COPY_CLAUSES: Clause[] = [
     run.newest.some((one) => run.copiesOf([one]).every(({ owner }) => owner)),
   ),
   clause(
-    '<nodes> ha(?:s|ve) a concurrent version, which reads will return as a sibling',
-    ({ run, it }, names) => {
+    '<nodes> ha(?:s|ve) (concurrent versions|a concurrent tombstone|the concurrent version “.*”)(?:, so <key> has siblings)?',
+    (reading, names, what) => {
+      const { run, it } = reading;
       const others = run.newest.filter((one) => !run.isAmong(it, one));
-      const holders = run.copiesOf(others).map(({ node }) => node);
-      return same(list(names), holders);
+      const isNamed =
+        others.length > 1
+          ? what.endsWith('versions')
+          : others.some((one) => run.isAmong(versionsNamed(reading, what), one));
+      reading.it = others;
+      return isNamed && same(list(names), holdersOf(reading));
     },
   ),
-  clause('<node> is not a replica of <key>', ({ run }, name) => !run.replicas().includes(name)),
+  about('<nodes> lacks? (that version|the tombstone|the version “.*”)', (reading, names) =>
+    list(names).every((name) => reading.run.replicas().includes(name) && !storesIt(reading, name)),
+  ),
+  clause('<nodes> lacks? some versions', (reading, names) =>
+    list(names).every((name) =>
+      reading.run.newest.some((one) => !storesIt({ ...reading, it: [one] }, name)),
+    ),
+  ),
   clause(
-    '<nodes> <absent>, so (?:a read|reads) can miss it until (?:one of them|<node>) returns',
-    (reading, names, how, awaited) =>
+    'No node stores <key>: it was deleted, and its tombstones have been collected',
+    ({ run }) => !copiesIn(run.nodes, run.key)[0] && lastAcknowledged(run)?.kind === 'delete',
+  ),
+  clause(
+    '<nodes> <absent>, but has no old copy to bring back',
+    (reading, name, how) =>
+      areAbsent(reading, name, how) && !copiesIn(reading.run.nodes, reading.run.key)[0],
+  ),
+  clause(
+    'No node has reported a copy(?: of <key>)?(?:, but <nodes> ha(?:s|ve) not reported since)?',
+    (reading, silent) =>
+      holdersOf(reading).every(
+        (name) => list(silent).includes(name) || reading.run.status(name) === 'down',
+      ),
+  ),
+  clause(
+    '<nodes> ha(?:s|ve) delivered (?:its hint|their hints) to <nodes>',
+    (reading, holders, owners) =>
+      list(owners).every((name) => storesIt(reading, name)) &&
+      reading.run
+        .copiesOf(reading.it)
+        .every(({ node, owner }) => !owner || !list(holders).includes(node)),
+  ),
+  clause('(?:That was stale, and a|A) write has followed', ({ run, text }) => {
+    const { request } = run;
+    const isNew = run.newest.some((one) => !run.isAmong(request?.versions ?? [], one));
+    return isNew && text.includes('was stale') === Boolean(request?.stale);
+  }),
+  clause('The cart has (.+) again, despite the checkout', ({ run }, items) =>
+    list(items).every((item) =>
+      [run.newest, run.ops.flatMap((op) => (op.kind === 'get' ? op.versions : []))].every((all) =>
+        all.some(({ value }) => String(value).split(',').includes(item)),
+      ),
+    ),
+  ),
+  clause('<node> is not a replica of <key>', ({ run }, name) => !run.replicas().includes(name)),
+  about(
+    '<nodes> <absent>, so (?:a read|reads) can miss <it> until (?:one of them|<node>) returns',
+    (reading, names, how, _, awaited) =>
       areAbsent(reading, names, how) &&
       same(list(names), holdersOf(reading)) &&
       [names, ''].includes(awaited),
+    2,
   ),
-  clause(
-    'No reachable replica has it, so a read can miss it until (?:the|a) hint is delivered',
+  about(
+    'No reachable replica has <it>(?:, so a read can miss it until (?:the|a) hint is delivered)?',
     (reading) => {
       const reachable = holdersOf(reading).filter(reading.run.isReachable);
       return reachable.length > 0 && !reachable.some((name) => storesIt(reading, name));
@@ -178,29 +240,40 @@ export const COPY_CLAUSES: Clause[] = [
     },
   ),
   clause(
-    '<nodes> lost the hints? for <nodes> with (?:its disk|their disks), so <nodes> needs? a repair',
-    (reading, holders, owners, needy) =>
-      owners === needy &&
-      list(owners).every((name) => isUncovered(reading, name)) &&
-      list(holders).every((name) =>
-        erasedCopies(reading, name).some(({ owner }) => list(owners).includes(owner)),
-      ),
-  ),
-  clause(
     '<nodes> lost (?:its copy with its disk|their copies with their disks), and needs? a repair',
     (reading, names) =>
-      list(names).every((name) => isUncovered(reading, name) && erasedCopies(reading, name)[0]),
+      list(names).every(
+        (name) =>
+          isUncovered(reading, name) &&
+          reading.run.suffered(name, 'erase') &&
+          reading.run.erasedCopies(name)?.length !== 0,
+      ),
   ),
-  clause(
-    '<nodes> lacks? it, and no node has a hint for (?:them|<node>)',
-    (reading, names, again) =>
+  about(
+    '<nodes> lacks? <it>, and no node has a hint for (?:them|<node>)',
+    (reading, names, _, again) =>
       [names, ''].includes(again) && list(names).every((name) => isUncovered(reading, name)),
+    1,
   ),
-  clause('Across the partition, a read at <nodes> can miss it', (reading, names) => {
+  about('Across the partition, a read at <nodes> can miss <it>', (reading, names) => {
     const { run } = reading;
     const sources = holdersOf(reading).filter(run.isReachable);
-    return list(names).every((name) => sources.every((one) => run.areSeparated(one, name)));
+    const mayRespond =
+      (name: string) =>
+      (other: string): boolean =>
+        run.isReachable(other) &&
+        !run.areSeparated(name, other) &&
+        (run.ring.quorum === 'sloppy' || run.replicas().includes(other));
+    return list(names).every(
+      (name) =>
+        sources.every((one) => run.areSeparated(one, name)) &&
+        run.names.filter(mayRespond(name)).length >= run.ring.r,
+    );
   }),
+  clause(
+    'Across the partition, a read at <nodes> fails',
+    ({ run }, names) => run.ring.cuts.length > 0 && run.wouldFail('get', list(names)),
+  ),
   clause('It will send its hint when it returns, which does no harm', (reading) => {
     const { run, it, text } = reading;
     const holder = /(\w+) is [\w ]+\. It will send/.exec(text)?.[1];
@@ -208,7 +281,7 @@ export const COPY_CLAUSES: Clause[] = [
     const spent = owners.filter((name) => storesIt(reading, name));
     return spent.length > 0 && areHintsDelivered(run, it, spent);
   }),
-  clause('<nodes> <absent>, but <nodes> can still serve it', (reading, names, how, servers) => {
+  about('<nodes> <absent>, but <nodes> can still serve <it>', (reading, names, how, servers) => {
     const { run } = reading;
     const serving = list(servers);
     return (

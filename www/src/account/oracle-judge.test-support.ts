@@ -1,35 +1,77 @@
 /** Judges every sentence of an account against the run, and then what the account has left unsaid. */
 
-import { type Reading, verdictOf } from './oracle-clause.test-support';
+import type { Version } from '../engine/types';
+import { plainText } from '../state/node-marks';
+import { type Clause, type Reading, verdictOf } from './oracle-clause.test-support';
 import { COPY_CLAUSES } from './oracle-copies.test-support';
+import { HARM_CLAUSES, untoldHarm } from './oracle-harm.test-support';
 import { hasGained, RECOVERY_CLAUSES } from './oracle-recovery.test-support';
+import { Replay } from './oracle-replay.test-support';
 import { REQUEST_CLAUSES } from './oracle-requests.test-support';
 import { RING_CLAUSES } from './oracle-ring.test-support';
 import { copiesIn, descends, type Nodes, type Witness } from './oracle-witness.test-support';
 
-const CLAUSES = [...RECOVERY_CLAUSES, ...REQUEST_CLAUSES, ...COPY_CLAUSES, ...RING_CLAUSES];
+const OF_ONE_MOMENT = [...HARM_CLAUSES, ...REQUEST_CLAUSES, ...COPY_CLAUSES];
+const ALL = [...RECOVERY_CLAUSES, ...OF_ONE_MOMENT, ...RING_CLAUSES];
+/** Only several faults together take more than about 45. */
+const WORDS_MAX = 75;
 
-/** Returns what is wrong with an account. A sentence that no clause knows is wrong. */
-export function accountFlaws(run: Witness, text: string): string[] {
+/**
+ * Returns what is wrong with an account. A sentence that no clause knows is wrong. Only a replay can
+ * tell whether the account came too early, and what it says of recoveries and of the whole ring.
+ */
+export function accountFlaws(run: Witness, marked: string): string[] {
   const { request } = run;
+  const text = plainText(marked);
   const it = request && request.kind !== 'get' ? run.madeBy(request) : run.newest;
-  const reading: Reading = { run, text, it, recovered: [], awaited: [] };
-  const flaws = text.split(/(?<=\.) (?=[A-Z\d])/).flatMap((sentence) => {
-    const verdict = verdictOf(CLAUSES, reading, sentence.replace(/\.$/, ''));
+  const reading: Reading = { run, text, it, absent: [], recovered: [], awaited: [] };
+  const clauses = (run instanceof Replay ? ALL : OF_ONE_MOMENT) as Clause[];
+  const sentences = text.split(/(?<=\.) (?=[A-Z\d])/);
+  const flaws = sentences.flatMap((sentence) => {
+    const verdict = verdictOf(clauses, reading, sentence.replace(/\.$/, ''));
     return verdict ? [] : `${verdict === false ? 'false' : 'unknown'}: ${sentence}`;
   });
-  if (text.split(' ').length > 45) flaws.push('too long');
+  if (text.split(' ').length > WORDS_MAX) flaws.push('too long');
+  if (/^[^A-Z\d]|\s\s|[^.]$/.test(text)) flaws.push('malformed');
+  flaws.push(...untoldHarm(run, sentences), ...untoldFate(reading, it));
+  if (!(run instanceof Replay)) return flaws;
   if (request?.outcome === 'pending') flaws.push('too early: the client still waits');
   return [
     ...flaws,
-    ...unnamedRecoveries(reading),
-    ...unnamedRepairs(reading),
+    ...unnamedRecoveries({ ...reading, run }),
+    ...unnamedRepairs({ ...reading, run }),
     ...unannouncedChanges(run, reading.awaited),
   ];
 }
 
+/** Returns what an account omits of its request, and of the versions that it is about. */
+function untoldFate(
+  { run, text, isHeard, isPlaced, absent }: Reading,
+  versions: Version[],
+): string[] {
+  const { kind, outcome } = run.request ?? {};
+  const copies = kind === 'get' ? [] : run.copiesOf(versions);
+  const reachable = copies.filter(({ node }) => run.isReachable(node));
+  const isCurrent =
+    kind && copies.length > 0 && outcome !== 'pending' && !text.includes('superseded');
+  const hasOnlyHints = reachable.length > 0 && reachable.every(({ owner }) => owner);
+  const omissions = {
+    'the outcome': kind && !isHeard,
+    'the holders': copies.length > 0 && !isPlaced,
+    'that no holder can be reached':
+      isCurrent && !reachable[0] && !absent[0] && !text.includes('now fail'),
+    'that only hints can be reached':
+      isCurrent && outcome === 'ok' && hasOnlyHints && !text.includes('No reachable replica'),
+    'the meaning of a timeout':
+      isCurrent && outcome === 'timeout' && reachable[0] && !text.includes('“unknown”'),
+  };
+  return Object.entries(omissions).flatMap(([what, isOmitted]) =>
+    isOmitted ? `omitted: ${what}` : [],
+  );
+}
+
 /** A node that has a version from a mechanism must be named with it. */
-function unnamedRecoveries({ run, recovered }: Reading): string[] {
+function unnamedRecoveries({ run, recovered }: Reading<Replay>): string[] {
   const { moved_ms } = run.whatIf;
   const writes = run.ops.filter(({ kind, key }) => kind !== 'get' && key === run.key);
   const mayBeWritten = (name: string): boolean =>
@@ -52,7 +94,7 @@ function unnamedRecoveries({ run, recovered }: Reading): string[] {
 }
 
 /** If a replica lacks a version that another node stores, and no hint can bring it, its repair must be named. */
-function unnamedRepairs({ run, text }: Reading): string[] {
+function unnamedRepairs({ run, text }: Reading<Replay>): string[] {
   if (!run.key || run.newest.every(({ deleted }) => deleted)) return [];
   if (/Anti-entropy (can|has not)|transfer has not|waits? for (read repair|a write)/.test(text))
     return [];
@@ -70,7 +112,7 @@ function unnamedRepairs({ run, text }: Reading): string[] {
 }
 
 /** Lists who stores which of the key's present versions, or what has superseded them. */
-function placesOfKey(run: Witness, nodes: Nodes): string[] {
+function placesOfKey(run: Replay, nodes: Nodes): string[] {
   return copiesIn(nodes, run.key).flatMap(({ node, owner, versions }) =>
     run.newest
       .filter((old) => versions.some((one) => descends(one, old)))
@@ -79,7 +121,7 @@ function placesOfKey(run: Witness, nodes: Nodes): string[] {
 }
 
 /** Lists the membership that each node knows, and which of the present keys it stores. */
-function placesOfRing(run: Witness, nodes: Nodes): string[] {
+function placesOfRing(run: Replay, nodes: Nodes): string[] {
   const present = new Set(Object.values(run.nodes).flatMap(({ keys }) => Object.keys(keys)));
   return Object.entries(nodes).flatMap(([name, { members = [], keys }]) => [
     ...members.map((member) => `${name} knows ${member}`),
@@ -91,7 +133,7 @@ function placesOfRing(run: Witness, nodes: Nodes): string[] {
  * Returns the changes of the next minute to what the picture shows, unless they are at nodes for
  * which the account has said "not yet". Later requests and collected tombstones do not count.
  */
-export function unannouncedChanges(run: Witness, awaited: readonly string[] = []): string[] {
+export function unannouncedChanges(run: Replay, awaited: readonly string[] = []): string[] {
   const placesIn = (nodes: Nodes): string[] => (run.key ? placesOfKey : placesOfRing)(run, nodes);
   const present = new Set(placesIn(run.nodes));
   const isCollectable = run.key !== '' && run.newest.every(({ deleted }) => deleted);

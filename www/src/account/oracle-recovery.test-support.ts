@@ -9,7 +9,8 @@ import {
   type Reading,
   windowOf,
 } from './oracle-clause.test-support';
-import { copiesIn, type Nodes, same, type Witness } from './oracle-witness.test-support';
+import type { Replay } from './oracle-replay.test-support';
+import { copiesIn, type Nodes, same } from './oracle-witness.test-support';
 
 const EVENTS: Record<string, LogEvent['kind']> = {
   'Hinted handoff': 'hint-delivered',
@@ -19,14 +20,17 @@ const EVENTS: Record<string, LogEvent['kind']> = {
 };
 
 /** Whether a node stores a version for itself that it did not store before. */
-export function hasGained(run: Witness, name: string, before: Nodes, after: Nodes): boolean {
+export function hasGained(run: Replay, name: string, before: Nodes, after: Nodes): boolean {
   const keys = run.key ? [run.key] : Object.keys(after[name]?.keys ?? {});
   return keys.some((key) =>
     after[name]?.keys[key]?.some((one) => !run.isAmong(before[name]?.keys[key] ?? [], one)),
   );
 }
 
-function isRecovery(reading: Reading, ...[mechanism, verb, to, from, time]: string[]): boolean {
+function isRecovery(
+  reading: Reading<Replay>,
+  ...[mechanism, verb, to, from, time]: string[]
+): boolean {
   const { run } = reading;
   const { moved_ms } = run.whatIf;
   const receivers = list(to ?? '');
@@ -36,7 +40,20 @@ function isRecovery(reading: Reading, ...[mechanism, verb, to, from, time]: stri
   const event = run.key && mechanism === 'A transfer' ? 'received' : EVENTS[mechanism ?? ''];
   const all = run.deliveries.filter(({ kind }) => kind === event);
   const own = all.filter((one) => receivers.includes(one.to));
-  if (verb === 'refilled' && !receivers.every((name) => run.suffered(name, 'erase'))) return false;
+  // A holder that has died since it sent its hint logs no delivery.
+  for (const { node, owner } of event === 'hint-delivered' ? copiesIn(run.nodes, run.key) : [])
+    if (receivers.includes(owner) && run.isAbsent(node))
+      own.push({ kind: 'hint-delivered', from: node, to: owner, at_ms: moved_ms });
+  // A node that had the key, or all its keys, at the move is only updated.
+  const wasEmpty = (name: string): boolean => {
+    const [then, now] = [run.at(moved_ms + 1e-4), run.nodes].map((it) =>
+      Object.keys(it[name]?.keys ?? {}),
+    );
+    return (
+      run.suffered(name, 'erase') && (run.key ? !then?.includes(run.key) : `${then}` !== `${now}`)
+    );
+  };
+  if (verb === 'refilled' && !receivers.every(wasEmpty)) return false;
   if (!run.key) {
     const last_ms = Math.max(...own.map(({ at_ms }) => at_ms));
     // A node that has been down all the time has sent at most what was in flight.
@@ -63,7 +80,9 @@ function isRecovery(reading: Reading, ...[mechanism, verb, to, from, time]: stri
   // The log names no sender of a chunk, or of what a coordinator repairs itself with.
   const hasSent = (name: string): boolean =>
     own.some(({ from, to, at_ms }) =>
-      ['', to].includes(from) ? run.key in (run.at(at_ms)[name]?.keys ?? {}) : from === name,
+      ['', to].includes(from)
+        ? copiesIn(run.at(at_ms), run.key).some(({ node }) => node === name)
+        : from === name,
     );
   return (
     receivers.every((name) => own.some((one) => one.to === name)) &&
@@ -73,7 +92,7 @@ function isRecovery(reading: Reading, ...[mechanism, verb, to, from, time]: stri
 }
 
 /** Whether these are replicas that lack a version which some node stores. */
-const areBehind = (run: Witness, names: string): boolean =>
+const areBehind = (run: Replay, names: string): boolean =>
   list(names).every(
     (name) =>
       run.replicas().includes(name) &&
@@ -81,7 +100,7 @@ const areBehind = (run: Witness, names: string): boolean =>
   );
 
 /** Whether each node gains a version, once these nodes have returned, or else all faults have ended. */
-const catchUp = (run: Witness, names: string, returning?: string[]): boolean =>
+const catchUp = (run: Replay, names: string, returning?: string[]): boolean =>
   run.comesTrue(
     (nodes) =>
       list(names).every(
@@ -90,7 +109,7 @@ const catchUp = (run: Witness, names: string, returning?: string[]): boolean =>
     returning,
   );
 
-export const RECOVERY_CLAUSES: Clause[] = [
+export const RECOVERY_CLAUSES: Clause<Replay>[] = [
   clause(
     `(${Object.keys(EVENTS).join('|')}) (updated|refilled|reached) <nodes>(?: from <nodes>)?(?: after <time>)?`,
     isRecovery,
@@ -110,17 +129,17 @@ export const RECOVERY_CLAUSES: Clause[] = [
     },
   ),
   clause(
-    'Anti-entropy can (update|refill) <nodes> (?:later|once (?:<nodes> returns?|the nodes return)?((?: and )?the partition heals)?)',
-    ({ run }, verb, names, awaited, heals) => {
+    'Anti-entropy can (update|refill) <nodes> (?:later|once (?:(?:<nodes> and either )?<nodes> returns?)?((?: and )?the partition heals)?)',
+    ({ run }, verb, names, also, awaited, heals) => {
       const choices =
         !heals && awaited.includes(' or ')
-          ? list(awaited).map((name) => [name])
+          ? list(awaited).map((name) => [name, ...list(also)])
           : [awaited && !heals ? list(awaited) : undefined];
       return (
         run.settings.anti_entropy &&
         areBehind(run, names) &&
         (verb === 'update' || list(names).every((name) => run.suffered(name, 'erase'))) &&
-        list(awaited).every(run.isAbsent) &&
+        [...list(awaited), ...list(also)].every(run.isAbsent) &&
         (!heals || run.ring.cuts.length > 0) &&
         choices.every((returning) => catchUp(run, names, returning))
       );

@@ -6,10 +6,11 @@ import {
   type Clause,
   clause,
   isAt,
+  isQuoted,
   list,
   type Reading,
 } from './oracle-clause.test-support';
-import { descends, INSTANT_MS, same, type Witness } from './oracle-witness.test-support';
+import { descends, MARGIN_MS, same, type Witness } from './oracle-witness.test-support';
 
 const NOUNS = { put: 'write', get: 'read', delete: 'delete' };
 
@@ -31,6 +32,7 @@ const heard = (
 ): Clause =>
   clause(pattern, (reading, subject, ...groups) => {
     const { request } = reading.run;
+    reading.isHeard = true;
     return (
       request?.outcome === outcome &&
       isNamed(request, subject) &&
@@ -63,8 +65,7 @@ function isReason(request: OpView, { run }: Reading, reason: string): boolean {
 function isResult({ versions }: OpView, result: string): boolean {
   if (versions.every(({ deleted }) => deleted)) return result === 'nothing';
   if (versions.length > 1) return result === `${versions.length} concurrent versions`;
-  const value = String(versions[0]?.value);
-  return result.endsWith('…”') ? value.startsWith(result.slice(1, -2)) : result === `“${value}”`;
+  return isQuoted(result, versions[0]?.value);
 }
 
 /** The successful reads of a write's key that began after it, newest first. */
@@ -82,6 +83,10 @@ const hasShown = (read: OpView, write: OpView): boolean =>
 /** Whether a write is neither stored, nor superseded by anything that is. */
 export const isLost = (run: Witness, write: OpView): boolean =>
   write.outcome === 'ok' &&
+  // Under last write wins, the clocks do not show which version has replaced which.
+  (run.settings.versioning !== 'last-write-wins' ||
+    run.newest.length === 0 ||
+    run.hasEarlierLoss) &&
   write.versions.some((own) => !run.newest.some((one) => descends(one, own)));
 
 export const lastAcknowledged = ({ ops, key }: Witness): OpView | undefined =>
@@ -94,6 +99,12 @@ const FAULT = '(went down|lost its disk|was cut off|stopped responding|fell back
 
 export const REQUEST_CLAUSES: Clause[] = [
   heard('<request> succeeded', 'ok'),
+  heard('<request> has no answer yet', 'pending'),
+  heard(
+    '<request> succeeded, but it is lost: no node stores it any more',
+    'ok',
+    (write, { run, it }) => !it[0] && isLost(run, write),
+  ),
   heard('<request> succeeded without <nodes>', 'ok', (write, { run }, names) =>
     list(names).every(
       (name) =>
@@ -115,8 +126,10 @@ export const REQUEST_CLAUSES: Clause[] = [
   heard('<request> was rejected(?:: (.*))?', 'refused', isReason),
   clause(
     `(The coordinator )?<node> ${FAULT}(?: before it answered, so|, and) <request> timed out`,
-    ({ run }, role, node, fault, subject) => {
+    (reading, role, node, fault, subject) => {
+      const { run } = reading;
       const { request } = run;
+      reading.isHeard = true;
       return (
         request?.outcome === 'timeout' &&
         isNamed(request, subject) &&
@@ -127,16 +140,17 @@ export const REQUEST_CLAUSES: Clause[] = [
   ),
   heard('<request> timed out(?:: (.*))?', 'timeout', isReason),
   clause(
-    'It changed nothing, so <client> can safely try again( through another node)?',
-    (reading, elsewhere) =>
+    'It changed nothing(, so <client> can safely try again( through another node)?)?',
+    (reading, retry, elsewhere) =>
       reading.run.request?.outcome === 'refused' &&
       reading.it.length === 0 &&
-      isRetry(reading, elsewhere),
+      (!retry || isRetry(reading, elsewhere)),
   ),
   clause(
     'Reads are safe to repeat, so <client> can try again( through another node)?',
     (reading, elsewhere) => reading.run.request?.kind === 'get' && isRetry(reading, elsewhere),
   ),
+  clause('The timeout means “unknown”', ({ run }) => run.request?.outcome === 'timeout'),
   clause(
     'The timeout means “unknown”: <client> should read <key> before trying again',
     ({ run }) => run.request?.outcome === 'timeout' && readsAfter(run, run.request).length === 0,
@@ -169,8 +183,9 @@ export const REQUEST_CLAUSES: Clause[] = [
     run.comesTrue((nodes) => run.replicas().some((name) => run.hasAll(nodes, name, it))),
   ),
   clause(
-    'It had (two|\\d+) coordinators, which made \\1 concurrent versions',
-    ({ run, it }, count) => new Set(it.map(run.idOf)).size === (Number(count) || 2),
+    'It (?:had (two|\\d+) coordinators, which )?made (two|\\d+) concurrent versions',
+    ({ run, it }, makers, count) =>
+      [count, ''].includes(makers) && new Set(it.map(run.idOf)).size === (Number(count) || 2),
   ),
   clause('With <node> slow, <request> took <time>', ({ run }, name, subject, time) => {
     const { request } = run;
@@ -207,24 +222,33 @@ export const REQUEST_CLAUSES: Clause[] = [
       return areAbsent(reading, names, how) && same(list(fallbacks), others);
     },
   ),
-  clause('Yet it is lost: no node stores it any more', ({ run }) =>
+  clause('An acknowledgement does not survive the loss of every copy', ({ run }) =>
     Boolean(run.request && isLost(run, run.request)),
   ),
-  clause('An acknowledgement does not survive the loss of every copy', ({ it }) => !it[0]),
-  clause('The acknowledged (?:delete|write of “(.*?)…?”) is lost', ({ run }, value) =>
-    run.ops.some(
-      (op) =>
-        op.key === run.key &&
-        (value ? op.value?.startsWith(value) : op.kind === 'delete') &&
-        isLost(run, op),
-    ),
+  clause(
+    'The acknowledged (?:delete|write of “(.*?)…?”) is lost',
+    ({ run }, value) =>
+      (!lastAcknowledged(run) && run.hasEarlierLoss) ||
+      run.ops.some(
+        (op) =>
+          op.key === run.key &&
+          (value ? op.value?.startsWith(value) : op.kind === 'delete') &&
+          isLost(run, op),
+      ),
   ),
-  clause('That value was deleted, but it is back, because no tombstone is left', ({ run }) => {
-    const deletes = run.ops.filter(({ key, kind }) => key === run.key && kind === 'delete');
-    return deletes.some(
-      (op) =>
-        isLost(run, op) &&
-        run.newest.some((one) => run.copiesOf([one], run.at(op.started_ms - INSTANT_MS))[0]),
-    );
-  }),
+  clause(
+    'The value (“.*”) was deleted, but it is back, because no tombstone is left',
+    ({ run }, value) => {
+      const deletes = run.ops.filter(({ key, kind }) => key === run.key && kind === 'delete');
+      return deletes.some(
+        (op) =>
+          isLost(run, op) &&
+          run.newest.some(
+            (one) =>
+              isQuoted(value, one.value) &&
+              run.copiesOf([one], run.at(op.started_ms - MARGIN_MS))[0],
+          ),
+      );
+    },
+  ),
 ];

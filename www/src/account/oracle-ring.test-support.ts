@@ -6,24 +6,27 @@ import {
   type Clause,
   clause,
   isAt,
+  list,
   number,
   type Reading,
   windowOf,
 } from './oracle-clause.test-support';
-import { descends, type Nodes, same, sorted, type Witness } from './oracle-witness.test-support';
+import type { Replay } from './oracle-replay.test-support';
+import { descends, type Nodes, same, sorted } from './oracle-witness.test-support';
 
 const keysOf = (nodes: Nodes, name: string): string[] => Object.keys(nodes[name]?.keys ?? {});
-const allKeys = ({ nodes, names }: Witness): string[] =>
+const allKeys = ({ nodes, names }: Replay): string[] =>
   sorted(names.flatMap((name) => keysOf(nodes, name)));
 const has = (nodes: Nodes, name: string, key: string): boolean => key in (nodes[name]?.keys ?? {});
 
 function isShare(share: string, count: number, all: number): boolean {
   if (share === 'No') return count === 0;
-  if (share === 'The one') return count === 1 && all === 1;
-  return share === (count === all && all > 1 ? `All ${all}` : `${count} of ${all}`);
+  if (share === 'Every') return count === all;
+  if (share === 'Other') return count > 0;
+  return share === (count === all && all > 2 ? `All ${all}` : `${count} of ${all}`);
 }
 
-function isNews(reading: Reading, share: string, node: string, verb: string): boolean {
+function isNews(reading: Reading<Replay>, share: string, node: string, verb: string): boolean {
   const { run } = reading;
   const kind = verb === 'joined' ? 'join' : 'leave';
   const action = run.actions.findLast((one) => one.kind === kind && one.nodes.includes(node));
@@ -36,7 +39,7 @@ function isNews(reading: Reading, share: string, node: string, verb: string): bo
 }
 
 /** Whether all running nodes have the news at the end of this time, and one has only just got it. */
-function isLastHeard({ run, news }: Reading, time: string): boolean {
+function isLastHeard({ run, news }: Reading<Replay>, time: string): boolean {
   if (!news) return false;
   const [before, after] = windowOf(news.at_ms, time).map((ms) => run.at(ms)) as [Nodes, Nodes];
   const isUnaware = (name: string): boolean =>
@@ -50,14 +53,14 @@ function isLastHeard({ run, news }: Reading, time: string): boolean {
   );
 }
 
-const spreads = ({ run, news }: Reading, returning?: string[]): boolean =>
+const spreads = ({ run, news }: Reading<Replay>, returning?: string[]): boolean =>
   news !== undefined &&
   run.comesTrue(
     (nodes) => run.runningBut(news.node).every((name) => news.knows(nodes, name)),
     returning,
   );
 
-const learningsOf = ({ run, news }: Reading) =>
+const learningsOf = ({ run, news }: Reading<Replay>) =>
   run
     .learnings(news?.node ?? '')
     .filter(
@@ -66,7 +69,10 @@ const learningsOf = ({ run, news }: Reading) =>
 
 const REASONS = { heartbeat: 'no new heartbeat arrived', timeout: 'requests to it timed out' };
 
-function isSuspected({ run }: Reading, ...[share, node = '', time, why]: string[]): boolean {
+function isSuspected(
+  { run }: Reading<Replay>,
+  ...[share, node = '', time, why]: string[]
+): boolean {
   const audience = run.runningBut(node);
   const suspicions = audience.flatMap((name) =>
     run.present.node(run.index(name)).suspects.filter((one) => one.node === node),
@@ -82,7 +88,7 @@ function isSuspected({ run }: Reading, ...[share, node = '', time, why]: string[
   );
 }
 
-function isTrusted({ run }: Reading, time: string, count: string, node: string): boolean {
+function isTrusted({ run }: Reading<Replay>, time: string, count: string, node: string): boolean {
   const { moved_ms } = run.whatIf;
   const before = run.at(moved_ms);
   const times = run
@@ -98,10 +104,17 @@ function isTrusted({ run }: Reading, time: string, count: string, node: string):
   return times.length === number(count) && isAt(Math.max(...times), moved_ms, time);
 }
 
+/** Returns the keys of which a node is a replica and that some node stores, and their number with the lost ones. */
+function keysDueTo(run: Replay, node: string): [left: string[], all: number] {
+  const isOwn = (key: string): boolean => run.replicasOf(key).includes(node);
+  const left = allKeys(run).filter(isOwn);
+  return [left, sorted([...left, ...run.lostKeys.filter(isOwn)]).length];
+}
+
 /** Checks how many of the keys of which a node is a replica it stores. */
-function isFill(reading: Reading, node: string, status: string, share: string): boolean {
+function isFill(reading: Reading<Replay>, node: string, status: string, share: string): boolean {
   const { run } = reading;
-  const due = allKeys(run).filter((key) => run.replicas(key).includes(node));
+  const [due, all] = keysDueTo(run, node);
   const missing = due.filter((key) => !has(run.nodes, node, key));
   const isDone = (nodes: Nodes): boolean => missing.every((key) => has(nodes, node, key));
   reading.counted = { node, missing, isDone };
@@ -109,27 +122,27 @@ function isFill(reading: Reading, node: string, status: string, share: string): 
   const shares = [
     ['no key to store'],
     [stored ? 'its one key' : 'no key'],
-    [`${missing.length === 0 ? 'all' : stored || 'none'} of its ${due.length} keys`],
+    [`${stored === all ? 'all' : stored || 'none'} of its ${all} keys`],
   ];
   return (
     run.status(node) === (status || 'running') &&
-    shares[Math.min(due.length, 2)]?.[0] === share.replaceAll(',', '')
+    shares[Math.min(all, 2)]?.[0] === share.replaceAll(',', '')
   );
 }
 
-const missingCopies = (run: Witness): [key: string, replica: string][] =>
+const missingCopies = (run: Replay): [key: string, replica: string][] =>
   allKeys(run).flatMap((key) =>
     run
-      .replicas(key)
+      .replicasOf(key)
       .flatMap((name): [string, string][] => (has(run.nodes, name, key) ? [] : [[key, name]])),
   );
 
 /** Whether what has been counted stays unfinished, and is finished once the faults have ended. */
-const waits = ({ run, counted }: Reading): boolean =>
+const waits = ({ run, counted }: Reading<Replay>): boolean =>
   counted !== undefined && !run.later.some(counted.isDone) && run.comesTrue(counted.isDone);
 
 /** Returns the keys of a node with a version that no reachable node stores or has superseded. */
-const unsharedKeys = (run: Witness, node: string): string[] =>
+const unsharedKeys = (run: Replay, node: string): string[] =>
   Object.entries(run.nodes[node]?.keys ?? {}).flatMap(([key, versions]) => {
     const elsewhere = run.names
       .filter(run.isReachable)
@@ -137,26 +150,26 @@ const unsharedKeys = (run: Witness, node: string): string[] =>
     return versions.every((own) => elsewhere.some((one) => descends(one, own))) ? [] : key;
   });
 
-const nodeOf = ({ counted }: Reading): string => counted?.node ?? '';
+const nodeOf = ({ counted }: Reading<Replay>): string => counted?.node ?? '';
 
-const unservedKeys = ({ run, counted }: Reading): string[] | undefined =>
+const unservedKeys = ({ run, counted }: Reading<Replay>): string[] | undefined =>
   counted?.missing.filter(
     (key) => !run.names.some((name) => run.isReachable(name) && has(run.nodes, name, key)),
   );
 
-function isSplit(run: Witness, names: readonly string[]): boolean {
+function isSplit(run: Replay, names: readonly string[]): boolean {
   const running = names.filter(run.isReachable);
   return running.some((one) => running.some((other) => run.areSeparated(one, other)));
 }
 
-const SHARE = String.raw`(No|The one|[Aa]ll \d+|\d+ of \d+)`;
+const SHARE = String.raw`(No|Every|[Aa]ll \d+|\d+ of \d+)`;
 const STATUS = '<node> (?:is (down|paused|cut off|removed), and )?has';
 
-export const RING_CLAUSES: Clause[] = [
+export const RING_CLAUSES: Clause<Replay>[] = [
   clause(`${SHARE} running nodes? knows? that <node> has (joined|left)`, isNews),
-  clause('The last heard it after <time>', isLastHeard),
+  clause('The last heard it <time> after the (?:join|removal)', isLastHeard),
   clause(
-    '<node> had told <count> nodes?, and gossip did the rest: the last heard it after <time>',
+    '<node> had told <count> nodes?, and gossip did the rest: the last heard it <time> after the (?:join|removal)',
     (reading, origin, count, time) => {
       const { run } = reading;
       const learnings = learningsOf(reading);
@@ -176,6 +189,10 @@ export const RING_CLAUSES: Clause[] = [
     '<nodes> <absent>, and the news waits for (?:it|them)',
     (reading, names, how) => areAbsent(reading, names, how) && spreads(reading),
   ),
+  clause(
+    'The news waits for <node>',
+    (reading, node) => reading.run.isAbsent(node) && spreads(reading),
+  ),
   clause('Gossip has not reached the rest yet', (reading) => {
     reading.awaited.push(...reading.run.names);
     return spreads(reading, []);
@@ -186,6 +203,16 @@ export const RING_CLAUSES: Clause[] = [
     `(?:After <time>|By now), ${SHARE} nodes? suspects? <node>(?:, because (.*))?`,
     (reading, time, share, node, why) =>
       isSuspected(reading, share.replace('all', 'All'), node, time, why),
+  ),
+  clause(
+    'The removal was ignored, because it reached a member that had not heard of the join',
+    ({ run }) => {
+      const [node = ''] = run.actions.findLast(({ kind }) => kind === 'leave')?.nodes ?? [];
+      return node !== '' && run.learnings(node).every(({ kind }) => kind !== 'leave');
+    },
+  ),
+  clause('(Other) nodes suspect <node>', (reading, share, node) =>
+    isSuspected(reading, share, node),
   ),
   clause('No node suspects <node> yet', (reading, node) => isSuspected(reading, 'No', node)),
   clause('After <time>, <count> nodes? ha(?:s|ve) stopped suspecting <node>', isTrusted),
@@ -204,13 +231,17 @@ export const RING_CLAUSES: Clause[] = [
     return missing.length === number(count);
   }),
   clause(
-    '<node> stores no key any more, and every key has its replicas',
-    ({ run }, node) => keysOf(run.nodes, node).length === 0 && missingCopies(run).length === 0,
+    '<node> stores no key any more, and every (remaining )?key has its replicas',
+    ({ run }, node, remaining) =>
+      Boolean(remaining) === run.lostKeys.length > 0 &&
+      keysOf(run.nodes, node).length === 0 &&
+      missingCopies(run).length === 0,
   ),
   clause(
-    'The (?:transfer|refill) waits for <node>',
-    (reading, node) => reading.run.isAbsent(node) && waits(reading),
+    'The (?:transfer|refill) waits for <nodes>',
+    (reading, names) => list(names).every(reading.run.isAbsent) && waits(reading),
   ),
+  clause('No node has the others', ({ counted }) => counted?.missing.length === 0),
   clause(
     '<nodes> <absent>, so the (?:transfer|refill) waits for (?:it|them)',
     (reading, names, how) => areAbsent(reading, names, how) && waits(reading),
@@ -262,7 +293,7 @@ export const RING_CLAUSES: Clause[] = [
     'Of <count> keys?, <count> ha(?:s|ve) replicas on different sides',
     ({ run }, all, some) => {
       const keys = allKeys(run);
-      const split = keys.filter((key) => isSplit(run, run.replicas(key)));
+      const split = keys.filter((key) => isSplit(run, run.replicasOf(key)));
       return keys.length === number(all) && split.length === number(some);
     },
   ),
@@ -287,14 +318,19 @@ export const RING_CLAUSES: Clause[] = [
     return run.status(node) === 'down' && run.present.node(run.index(node)).disk_lost;
   }),
   clause('It will restart empty', (reading) => !keysOf(reading.run.nodes, nodeOf(reading))[0]),
-  clause('(Then anti-entropy|Only repairs and new writes) can refill it', (reading, means) => {
-    const { run } = reading;
-    const node = nodeOf(reading);
-    if (!run.settings.anti_entropy) return means.startsWith('Only');
-    const due = allKeys(run).filter((key) => run.replicas(key).includes(node));
-    return (
-      means.startsWith('Then') &&
-      run.comesTrue((nodes) => due.every((key) => has(nodes, node, key)))
-    );
-  }),
+  clause(
+    '(Then anti-entropy|Only repairs and new writes) can refill (?:it|(?:only <count>|none) of its <count> keys?)',
+    (reading, means, some, total) => {
+      const { run } = reading;
+      const node = nodeOf(reading);
+      const [due, all] = keysDueTo(run, node);
+      if (total ? number(some) !== due.length || number(total) !== all : due.length < all)
+        return false;
+      if (!run.settings.anti_entropy) return means.startsWith('Only');
+      return (
+        means.startsWith('Then') &&
+        run.comesTrue((nodes) => due.every((key) => has(nodes, node, key)))
+      );
+    },
+  ),
 ];

@@ -1,7 +1,7 @@
 /** Judges a what-if's title against the visitor's moves and the run. */
 
 import { list } from './oracle-clause.test-support';
-import type { Witness } from './oracle-witness.test-support';
+import type { Replay } from './oracle-replay.test-support';
 
 export interface Move {
   /** The id of a fault's control, or `split`, `leave` or `request`. */
@@ -13,13 +13,13 @@ export interface Move {
 
 const NAMES = String.raw`(?:[A-Z]\w*(?:, | and ))*[A-Z]\w*`;
 const PHRASE = new RegExp(
-  String.raw`^(?:(${NAMES}) )?((?:is|are) (?:down|cut off|slow|reconnected|fast again)|loses? (?:its disk|their disks)|returns?(?: with (?:an empty disk|empty disks))?|leaves? the ring|the network (?:splits|heals)|(?:one|a) (?:partition heals|fault of the network ends)|you (?:read|write|delete) \S+)(?:, | and |$)`,
+  String.raw`^(?:(${NAMES}) )?((?:is|are) (?:down|cut off|slow|reconnected|fast again|asked to leave)|loses? (?:its disk|their disks)|returns?(?: with (?:an empty disk|empty disks))?|the network (?:splits|heals)|(?:one|a) (?:partition heals|fault of the network ends)|you (?:read|write|delete) \S+)(?:, | and |$)`,
 );
 
-const isSlow = (run: Witness, node: string): boolean =>
+const isSlow = (run: Replay, node: string): boolean =>
   (run.present.node(run.index(node)).slow_factor ?? 1) > 1;
 
-function isTrue(run: Witness, moves: readonly Move[], node: string, phrase: string): boolean {
+function isTrue(run: Replay, moves: readonly Move[], node: string, phrase: string): boolean {
   const made = (...kinds: string[]): boolean =>
     moves.some((move) => kinds.includes(move.kind) && [node, ''].includes(move.node));
   const hasAny = (...kinds: string[]): boolean => moves.some(({ kind }) => kinds.includes(kind));
@@ -45,7 +45,7 @@ function isTrue(run: Witness, moves: readonly Move[], node: string, phrase: stri
 }
 
 /** Returns the words by which a title must name a move's fault, if that lasts. */
-function dueWords(run: Witness, { kind, node, at_ms }: Move): RegExp | undefined {
+function dueWords(run: Replay, { kind, node, at_ms }: Move): RegExp | undefined {
   const lasts = run.actions.some(
     (one) =>
       one.kind === (kind === 'split' ? 'cut' : kind) &&
@@ -61,7 +61,7 @@ function dueWords(run: Witness, { kind, node, at_ms }: Move): RegExp | undefined
 }
 
 /** `moves` are those that have not been rewound. */
-export function titleFlaws(run: Witness, title: string, moves: readonly Move[]): string[] {
+export function titleFlaws(run: Replay, title: string, moves: readonly Move[]): string[] {
   const count = /^What if you make these (\d+) changes\?$/.exec(title)?.[1];
   if (count) return Number(count) > 3 ? [] : ['the title could name its changes'];
   const flaws: string[] = [];

@@ -1,30 +1,24 @@
-/** Replays a what-if on a simulator of its own, and reports what happened. It shares no code with the account. */
+/** The true state of a ring, simulated or real, for the judge. It shares no code with the account. */
 
-import { Sim } from '../../pkg/dynamo_playground.js';
-import { FrameHead } from '../../pkg/frame.js';
-import type {
-  Learning,
-  LogEvent,
-  OpView,
-  Ring,
-  RunAction,
-  StoredHint,
-  Version,
-  WorldNode,
-} from '../engine/types';
+import type { Sim } from '../../pkg/dynamo_playground.js';
+import type { OpView, Ring, RunAction, StoredHint, Version, WorldNode } from '../engine/types';
 
 export type Nodes = Record<string, Omit<WorldNode, 'hints'> & { hints: StoredHint[] }>;
 
-export interface WhatIf {
-  scenario: string;
-  /** When the latest move was made. */
-  moved_ms: number;
-  /** When the account is told. */
-  now_ms: number;
-  /** The key in the picture, if any. */
-  key?: string;
-  /** The request that the account is about, if any. */
-  request?: string;
+export interface Seen {
+  /** The key in the picture, or ''. */
+  key: string;
+  ring: Ring;
+  nodes: Nodes;
+  /** The nodes before the request was sent. */
+  before?: Nodes;
+  actions: RunAction[];
+  /** Newest first. */
+  ops: OpView[];
+  /** The versions of the key that no other supersedes. */
+  newest: Version[];
+  replicas: string[];
+  settings: ReturnType<Sim['settings']>;
 }
 
 export interface Copy {
@@ -34,20 +28,8 @@ export interface Copy {
   versions: Version[];
 }
 
-/** A mechanism has brought a key, or a range, from one node to another. */
-export interface Delivery {
-  kind: LogEvent['kind'];
-  from: string;
-  to: string;
-  at_ms: number;
-}
-
-export const INSTANT_MS = 1e-4;
-/** The log keeps only its latest events. */
-const STRIDE_MS = 1000;
-const LATER_MS = [200, 2000, 15_000, 60_000];
-/** A round of anti-entropy compares one range with one peer, so a refill can take minutes. */
-const RECOVERED_MS = [3000, 20_000, 60_000, 120_000, 300_000];
+/** Sets a moment apart from an action, whose time is rounded. */
+export const MARGIN_MS = 1e-4;
 
 export const sorted = (names: readonly string[]): string[] => [...new Set(names)].sort();
 export const same = (one: readonly string[], other: readonly string[]): boolean =>
@@ -66,7 +48,7 @@ export function copiesIn(nodes: Nodes, key: string): Copy[] {
 }
 
 /** Only a node's own view has the versions of its hints. */
-function nodesOf(sim: Sim): Nodes {
+export function nodesOf(sim: Sim): Nodes {
   const entries = Object.entries(sim.state().nodes).map(([name, node]) => {
     if (node.hints.length === 0) return [name, node];
     const index = sim.ring().nodes.findIndex((one) => one.name === name);
@@ -75,130 +57,96 @@ function nodesOf(sim: Sim): Nodes {
   return Object.fromEntries(entries);
 }
 
-let shared: Sim | undefined;
+/** Reads a simulator's present. */
+export const seenIn = (sim: Sim, key = ''): Seen => ({
+  key,
+  ring: sim.ring(),
+  nodes: nodesOf(sim),
+  actions: sim.actions(),
+  ops: sim.ops(),
+  newest: key ? sim.key(key).alive : [],
+  replicas: key ? replicasIn(sim, key) : [],
+  settings: sim.settings(),
+});
 
+export function replicasIn(sim: Sim, key: string): string[] {
+  const { n, nodes } = sim.ring();
+  return sim
+    .key(key)
+    .walk.flatMap(({ node, place }) => (place && place <= n ? (nodes[node]?.name ?? '') : []));
+}
+
+/** Knows one moment. It accepts what only the past or the future could refute; `Replay` knows those. */
 export class Witness {
   readonly key: string;
-  readonly ring: Ring;
+  readonly ring: Seen['ring'];
   readonly nodes: Nodes;
   readonly actions: RunAction[];
-  /** Newest first. */
   readonly ops: OpView[];
-  readonly request: OpView | undefined;
-  /** The versions of the key that no other supersedes. */
   readonly newest: Version[];
-  readonly settings: ReturnType<Sim['settings']>;
-  readonly #sim: Sim;
-  readonly #states = new Map<number, Nodes>();
-  #events: LogEvent[] | undefined;
+  readonly settings: Seen['settings'];
 
-  constructor(readonly whatIf: WhatIf) {
-    shared ??= new Sim(whatIf.scenario);
-    shared.turn(whatIf.scenario, 0);
-    this.#sim = shared;
-    this.key = whatIf.key ?? '';
-    this.nodes = this.at(whatIf.now_ms);
-    this.ring = shared.ring();
-    this.actions = shared.actions();
-    this.ops = shared.ops();
-    this.settings = shared.settings();
-    this.request = this.ops.find(({ id }) => id === whatIf.request);
-    this.newest = this.key ? shared.key(this.key).alive : [];
+  constructor(
+    private readonly seen: Seen,
+    private readonly requestId?: string,
+  ) {
+    this.key = seen.key;
+    this.ring = seen.ring;
+    this.nodes = seen.nodes;
+    this.actions = seen.actions;
+    this.ops = seen.ops;
+    this.newest = seen.newest;
+    this.settings = seen.settings;
   }
 
-  /** The simulator, at the time of the account. */
-  get present(): Sim {
-    this.#sim.seek(this.whatIf.now_ms);
-    return this.#sim;
+  /** The request that the account is about, if any. */
+  get request(): OpView | undefined {
+    return this.ops.find(({ id }) => id === this.requestId);
   }
 
-  at(ms: number): Nodes {
-    let nodes = this.#states.get(ms);
-    if (!nodes) {
-      this.#sim.seek(Math.max(0, ms));
-      nodes = nodesOf(this.#sim);
-      this.#states.set(ms, nodes);
-    }
-    return nodes;
+  /** Returns the nodes before the request was sent. */
+  at(_ms: number): Nodes {
+    return this.seen.before ?? {};
   }
 
   /** The nodes at some moments of the next minute, if nobody acts. */
   get later(): Nodes[] {
-    return LATER_MS.map((ms) => this.at(Math.min(this.ring.until_ms, this.whatIf.now_ms + ms)));
-  }
-
-  /** Whether a workload has written a version since the account, of the key if there is one. */
-  hasLaterRequests(later: Nodes): boolean {
-    if (!this.actions.some(({ kind }) => kind === 'workload')) return false;
-    const versionsIn = (nodes: Nodes): string[] =>
-      Object.values(nodes).flatMap(({ keys }) =>
-        Object.entries(keys).flatMap(([key, versions]) =>
-          [key, ''].includes(this.key) ? versions.map((one) => key + this.idOf(one)) : [],
-        ),
-      );
-    const present = new Set(versionsIn(this.nodes));
-    return versionsIn(later).some((id) => !present.has(id));
+    return [];
   }
 
   /** Whether something comes true once these nodes have returned, or else every fault has ended. */
-  comesTrue(holds: (nodes: Nodes) => boolean, returning?: readonly string[]): boolean {
-    const commands = returning?.flatMap((node) => [
-      ...(this.nodes[node]?.state === 'crashed' ? [{ restart: { node } }] : []),
-      ...(this.isIsolated(node) ? [{ reconnect: { nodes: [node] } }] : []),
-    ]) ?? [{ heal: {} }];
-    const { now_ms } = this.whatIf;
-    const fork = this.present.fork(now_ms);
-    try {
-      if (commands.length > 0) fork.commands(commands.map((one) => JSON.stringify(one)));
-      return RECOVERED_MS.some((ms) => {
-        fork.seek(now_ms + ms);
-        return holds(nodesOf(fork));
-      });
-    } finally {
-      fork.free();
-    }
+  comesTrue(_holds: (nodes: Nodes) => boolean, _returning?: readonly string[]): boolean {
+    return true;
   }
 
-  /** The log from shortly before the move to the account. */
-  get events(): LogEvent[] {
-    if (this.#events) return this.#events;
-    const { moved_ms, now_ms } = this.whatIf;
-    const sim = this.#sim;
-    const events: LogEvent[] = [];
-    // A read repair of a key may have been sent before the move.
-    sim.seek(Math.max(0, moved_ms - (this.key ? STRIDE_MS : INSTANT_MS)));
-    for (let ms = moved_ms; ms < now_ms + STRIDE_MS; ms += STRIDE_MS) {
-      const next = sim.frame()[FrameHead.NextEvent] ?? 0;
-      sim.seek(Math.min(ms, now_ms));
-      events.push(...sim.marks(next, 100_000));
-    }
-    this.#events = events;
-    return events;
+  /** Whether a new request fails through each of these nodes. */
+  wouldFail(_kind: string, _nodes: readonly string[]): boolean {
+    return true;
   }
 
-  /** Those of the key, if there is one. */
-  get deliveries(): Delivery[] {
-    return this.events.flatMap(({ kind, node, peer, key, at_ms }) => {
-      if (!['hint-delivered', 'read-repair', 'mended', 'moved', 'received'].includes(kind))
-        return [];
-      if (!this.key && at_ms < this.whatIf.moved_ms) return [];
-      if (this.key && key !== undefined && key !== this.key) return [];
-      const [from, to] = ['mended', 'received'].includes(kind) ? [peer, node] : [node, peer];
-      return { kind, from: this.name(from), to: this.name(to), at_ms };
-    });
+  /** Returns what a node had of the key, or of any if there is none, just before it lost its disk. */
+  erasedCopies(_name: string): Copy[] | undefined {
+    return undefined;
   }
 
-  /** Returns how each node has learned of a node. Only a monitored run records that. */
-  learnings(about: string): Learning[] {
-    const sim = new Sim(this.whatIf.scenario);
-    try {
-      sim.monitorHealth();
-      const { now_ms } = this.whatIf;
-      sim.seek(now_ms + STRIDE_MS);
-      return sim.learnings(this.index(about)).filter(({ at_ms }) => at_ms <= now_ms);
-    } finally {
-      sim.free();
-    }
+  /** Whether the latest move has erased a hint. */
+  get hasJustLostHint(): boolean {
+    return false;
+  }
+
+  /** The keys that have lost an acknowledged value during the what-if, by the engine's check. */
+  get lostKeys(): string[] {
+    return [];
+  }
+
+  /** The keys that had a value well before the what-if, and are on no node since it has erased disks. */
+  get vanishedKeys(): string[] {
+    return [];
+  }
+
+  /** Whether the key's latest acknowledged write is lost, if that is older than `ops`. */
+  get hasEarlierLoss(): boolean {
+    return false;
   }
 
   name(index = -1): string {
@@ -253,10 +201,8 @@ export class Witness {
     );
   }
 
-  replicas(key = this.key): string[] {
-    return this.present
-      .key(key)
-      .walk.flatMap(({ node, place }) => (place && place <= this.ring.n ? this.name(node) : []));
+  replicas(): string[] {
+    return this.seen.replicas;
   }
 
   /** Siblings share one clock under a record clock, so only their values identify them. */
@@ -288,7 +234,7 @@ export class Witness {
   /** Returns the stored versions with a write's value that no node stored before it was sent. */
   madeBy(write: OpView): Version[] {
     const versionsIn = (nodes: Nodes) => copiesIn(nodes, write.key).flatMap((it) => it.versions);
-    const old = versionsIn(this.at(write.started_ms - INSTANT_MS));
+    const old = versionsIn(this.at(write.started_ms - MARGIN_MS));
     const others = this.ops.flatMap((op) => (op !== write && op.kind !== 'get' ? op.versions : []));
     return versionsIn(this.nodes).filter(
       (one) =>

@@ -1,6 +1,6 @@
 /** Which nodes a client can be served by, and why not by the others. */
 
-import { isolatedNodes } from '../engine/members';
+import { isolatedNodes, replicasIn } from '../engine/members';
 import type { Cut, KeyView } from '../engine/types';
 import type { Facts } from './facts';
 
@@ -27,12 +27,27 @@ export function areSeparated({ snap: { ring } }: Facts, one: string, other: stri
   );
 }
 
-/** Returns the first N nodes of the key's preference list. */
-export const replicasOf = ({ snap: { ring } }: Facts, view: KeyView): string[] =>
-  view.walk.flatMap(({ node, place = Infinity }) =>
-    place <= ring.n ? (ring.nodes[node]?.name ?? []) : [],
-  );
+export const replicasOf = ({ snap }: Facts, view: KeyView): string[] => replicasIn(snap.ring, view);
 
+/** Returns how many responses a coordinator can count at most. A node that does not report may give one. */
+export function quorumAt(facts: Facts, coordinator: string): number {
+  const { view, snap } = facts;
+  const counted = view && snap.ring.quorum !== 'sloppy' ? replicasOf(facts, view) : namesOf(facts);
+  return counted.filter((name) => mayRun(facts, name) && !areSeparated(facts, coordinator, name))
+    .length;
+}
+
+export const largestQuorum = (facts: Facts): number =>
+  Math.max(0, ...namesOf(facts).map((name) => (mayRun(facts, name) ? quorumAt(facts, name) : 0)));
+
+export const canBeRead = (facts: Facts): boolean => largestQuorum(facts) >= facts.snap.ring.r;
+
+const namesOf = ({ snap }: Facts): string[] => snap.ring.nodes.map(({ name }) => name);
+
+const mayRun = ({ snap }: Facts, name: string): boolean =>
+  !['crashed', 'left'].includes(snap.state.nodes[name]?.state ?? '');
+
+/** Unlike `emptiedNodes`, this also finds a loss before the node's latest outage. */
 export const hasLostDiskSince = ({ snap }: Facts, name: string, ms: number): boolean =>
   snap.actions.some(
     ({ kind, nodes, from_ms }) => kind === 'erase' && nodes.includes(name) && from_ms >= ms,

@@ -3,22 +3,25 @@
 import { ROUNDING_MS } from '../engine/actions';
 import type { KeyView, OpView } from '../engine/types';
 import { nodeList, withVerb } from '../state/node-marks';
-import { shortened, valueText } from '../state/text';
-import { copiesOf, holdersOf, includes, madeBy } from './copies';
+import { copiesOf, holdersOf, includes, madeBy, quoted } from './copies';
 import type { Facts } from './facts';
-import { anomalyText, newestText, VALUE_CHARS_MAX } from './key';
+import { anomalyText, newestText } from './key';
 import { clientOf, failureText, requestText, retryText, subjectOf } from './outcome';
 import { absenceText, holdersText } from './placement';
-import { isReachable, replicasOf } from './reach';
-import type { Sentences } from './sentences';
+import { canBeRead, isReachable, replicasOf } from './reach';
+import type { KeySentences } from './sentences';
 
-export function readAccount(facts: Facts, view: KeyView, read: OpView): Sentences {
+export function readAccount(facts: Facts, view: KeyView, read: OpView): KeySentences {
+  const harm = [anomalyText(facts, view)];
   if (read.outcome !== 'ok') {
     const retry = `Reads are safe to repeat, so ${clientOf(read)} can ${retryText(facts, read)}.`;
     const required = [failureText(facts, read), newestText(facts, view)];
     const holders = holdersOf(copiesOf(facts, view, view.alive));
-    const absent = absentText(facts, holders, required[0]);
-    return { required, optional: [absent, read.outcome === 'pending' ? '' : retry] };
+    // A rejection has named the absence of the node that the client contacted.
+    const unnamed = holders.filter((name) => read.outcome !== 'refused' || name !== read.via);
+    const mayRetry = read.outcome !== 'pending' && canBeRead(facts);
+    const optional = [absentText(facts, unnamed), mayRetry ? retry : ''];
+    return { harm, required, optional };
   }
   const heard = `${subjectOf(read)} returned ${resultText(read)}${respondersText(read)}.`;
   // A client never receives a tombstone. Its read has missed one only if it returned what that deleted.
@@ -26,36 +29,35 @@ export function readAccount(facts: Facts, view: KeyView, read: OpView): Sentence
   const missed = view.alive.filter(
     (one) => !includes(facts, read.versions, one) && !(one.deleted && isCurrent),
   );
-  const anomaly = anomalyText(facts, view);
   const copies = copiesOf(facts, view, missed);
   const holders = holdersOf(copies);
   if (holders.length === 0) {
-    const isNewest = read.versions.length > 0 && !facts.unreported?.length && isCurrent;
+    const isNewest = !harm[0] && read.versions.length > 0 && !facts.unreported?.length && isCurrent;
     const state = isNewest ? 'No node has anything newer.' : newestText(facts, view);
     const revealed = revealedWrite(facts, view, read);
     const optional = [absentReplicas(facts, view, read)];
-    return { required: [heard, anomaly || revealed || state], optional };
+    return { harm, required: [heard, revealed || state], optional };
   }
   const kind = missed.every(({ deleted }) => deleted) ? 'tombstone' : 'version';
   const what = `a ${kind} that the read lacks`;
   return {
+    harm,
+    subject: missed,
     required: [heard, `${read.stale ? 'That is stale: ' : ''}${holdersText(facts, copies, what)}.`],
-    optional: [absentText(facts, holders), anomaly],
+    optional: [absentText(facts, holders)],
   };
 }
 
-/** Names the holders that cannot be reached, unless an earlier sentence has. */
-function absentText(facts: Facts, holders: readonly string[], earlier = ''): string {
+function absentText(facts: Facts, holders: readonly string[]): string {
   const absent = holders.filter((name) => !isReachable(facts, name));
-  const text = absent.length > 0 ? absenceText(facts, absent) : '';
-  return earlier.includes(text) ? '' : `${text}.`;
+  return absent.length > 0 ? `${absenceText(facts, absent)}.` : '';
 }
 
 function resultText({ versions }: OpView): string {
   const [version, sibling] = versions;
   if (versions.every(({ deleted }) => deleted)) return 'nothing';
   if (sibling) return `${versions.length} concurrent versions`;
-  return `“${shortened(valueText(version?.value), VALUE_CHARS_MAX)}”`;
+  return quoted(version?.value);
 }
 
 function respondersOf({ answers, started_ms, latency_ms = 0 }: OpView): string[] {

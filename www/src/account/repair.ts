@@ -1,14 +1,15 @@
 /** Names the repair that is still to come, and what it waits for. */
 
+import { emptiedNodes } from '../engine/actions';
 import { hasLeft, isolatedNodes } from '../engine/members';
-import type { KeyView } from '../engine/types';
+import type { KeyView, Version } from '../engine/types';
 import { markNode, nodeList, withVerb } from '../state/node-marks';
 import type { Gap, Outlook } from '../state/outlook/outlook';
+import { includes } from './copies';
 import type { Facts } from './facts';
 import { areSeparated, isReachable, replicasOf } from './reach';
-import { isEmptied } from './recovery';
 
-const replicasIn = (gaps: readonly Gap[]): string[] => [
+const lackingIn = (gaps: readonly Gap[]): string[] => [
   ...new Set(gaps.map(({ replica }) => replica)),
 ];
 
@@ -29,41 +30,58 @@ function staysSeparated(facts: Facts, gap: Gap, returning: readonly string[]): b
 /** Returns when a repair of these replicas can come, such as "C returns", or '' if nothing holds it up. */
 function conditionOf(facts: Facts, gaps: readonly Gap[]): string {
   const isAbsent = (name: string): boolean => !isReachable(facts, name);
-  const replicas = replicasIn(gaps).filter(isAbsent);
+  const replicas = lackingIn(gaps).filter(isAbsent);
   const unserved = gaps.map((gap) => gap.sources).filter((names) => names.every(isAbsent));
   const [sources = []] = unserved;
-  const isOneChoice = replicas.length === 0 && unserved.every((it) => it.join() === sources.join());
   const returning = [...replicas, ...unserved.flat()];
   const isSplit = gaps.some((gap) => staysSeparated(facts, gap, returning));
   if (returning.length === 0) return isSplit ? 'the partition heals' : '';
   const marked = sources.map(markNode);
   const choice = [marked.slice(0, -1).join(', '), marked.at(-1)].filter(Boolean).join(' or ');
-  const ofSources = isOneChoice ? `${choice} returns` : 'the nodes return';
-  const returns = unserved.length > 0 ? ofSources : withVerb(replicas, 'returns', 'return');
+  const isEither = sources.length > 1 && unserved.every((it) => it.join() === sources.join());
+  const all = withVerb([...new Set(returning)].sort(), 'returns', 'return');
+  const either =
+    replicas.length > 0 ? `${nodeList(replicas)} and either ${choice} return` : `${choice} returns`;
+  const returns = isEither ? either : all;
   return isSplit ? `${returns} and the partition heals` : returns;
 }
 
 /**
  * Names the repair of the replicas that lack a version, unless a reachable hint waits for them. It
- * returns a long form, and then a short one.
+ * returns a long form, and then a short one. They begin with what is lacking, if `nameOf` names that.
  */
-export function repairToCome(facts: Facts, { gaps, settings }: Outlook): string[] {
-  const open = gaps.filter(
+export function repairToCome(
+  facts: Facts,
+  outlook: Outlook,
+  nameOf?: (version: Version) => string,
+): string[] {
+  const open = outlook.gaps.filter(
     ({ replica, sources, hinted }) =>
       sources.length > 0 &&
       !hinted.some((name) => isReachable(facts, name)) &&
       !hasLeft(facts.snap.ring, replica),
   );
-  if (open.length === 0) return [];
-  const replicas = nodeList(replicasIn(open));
+  const [first] = open;
+  if (!first) return [];
+  const isOne = open.every(({ version }) => includes(facts, [first.version], version));
+  const lacked = isOne ? nameOf?.(first.version) : 'some versions';
+  const lack = nameOf ? `${withVerb(lackingIn(open), 'lacks', 'lack')} ${lacked}. ` : '';
+  return repairOf(facts, outlook, open).map((form) => lack + form);
+}
+
+function repairOf(facts: Facts, { settings }: Outlook, open: readonly Gap[]): string[] {
+  const replicas = nodeList(lackingIn(open));
   if (settings.anti_entropy) {
     const condition = conditionOf(facts, open);
     if (!condition) return [`Anti-entropy has not reached ${replicas} yet.`];
-    const verb = open.every(({ replica }) => isEmptied(facts, replica)) ? 'refill' : 'update';
+    const emptied = emptiedNodes(facts.snap.actions);
+    const verb = open.every(({ replica, isEmpty }) => isEmpty && emptied.includes(replica))
+      ? 'refill'
+      : 'update';
     const what = `Anti-entropy can ${verb} ${replicas}`;
     return [`${what} once ${condition}.`, `${what} later.`];
   }
-  const waits = withVerb(replicasIn(open), 'waits', 'wait');
+  const waits = withVerb(lackingIn(open), 'waits', 'wait');
   return settings.read_repair
     ? [`Anti-entropy is off, so ${waits} for read repair.`, `${waits} for read repair.`]
     : [`Anti-entropy and read repair are off, so ${waits} for a write.`, `${waits} for a write.`];
@@ -82,7 +100,7 @@ export function transferToCome(facts: Facts, view: KeyView, { gaps, settings }: 
   );
   if (receivers.length === 0) return '';
   const isSenderEmpty = actions.some(
-    ({ kind, nodes: [node = ''] }) => kind === 'leave' && isEmptied(facts, node),
+    ({ kind, nodes: [node = ''] }) => kind === 'leave' && emptiedNodes(actions).includes(node),
   );
   if (settings.anti_entropy || !isSenderEmpty)
     return `The transfer has not reached ${nodeList(receivers)} yet.`;

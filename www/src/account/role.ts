@@ -3,22 +3,19 @@
 import type { KeyView, OpView } from '../engine/types';
 import { markNode } from '../state/node-marks';
 import { duration } from '../state/text';
-import type { Facts } from './facts';
-import { keyText } from './key';
+import { type Facts, keyText } from './facts';
+import { hasHarmed } from './harm';
 import { requestText } from './outcome';
 import { replicasOf } from './reach';
 
-/** `told` is what the account says in any case. */
-export function roleText(facts: Facts, view: KeyView, request: OpView, told: string): string {
+export function roleText(facts: Facts, view: KeyView, request: OpView): string {
   const { node, snap } = facts;
-  if (!node) return '';
+  if (!node || hasHarmed(facts)) return '';
   const { via, coordinator, answers, started_ms, latency_ms, outcome } = request;
   const holders = view.holders.map((holder) => snap.ring.nodes[holder.node]?.name);
   const parts = [via, coordinator, ...answers.map((one) => one.node), ...holders];
   if (![...parts, ...replicasOf(facts, view)].includes(node))
-    return told.includes(`need ${markNode(node)}.`)
-      ? ''
-      : `${markNode(node)} is not a replica of ${keyText(facts)}.`;
+    return `${markNode(node)} is not a replica of ${keyText(facts)}.`;
   if (outcome !== 'ok' || latency_ms === undefined) return '';
   const wasSlow = snap.actions.some(
     ({ kind, nodes, from_ms, to_ms = Infinity }) =>

@@ -3,7 +3,7 @@ import { essential, joined, WORDS_MAX } from './sentences';
 
 const words = (word: string, count: number): string => Array(count).fill(word).join(' ');
 
-test('an essential sentence displaces earlier optional ones, and is shortened before it is dropped', () => {
+test('an essential sentence displaces earlier optional ones, and is shortened but never dropped', () => {
   const optional = [words('detail', 6), essential([words('long', 8), words('short', 3)])];
   const told = (room: number): string[] => [
     ...new Set(joined({ required: [words('fact', WORDS_MAX - room)], optional }).split(' ')),
@@ -13,6 +13,6 @@ test('an essential sentence displaces earlier optional ones, and is shortened be
     ['fact', 'detail', 'short'],
     ['fact', 'long'],
     ['fact', 'short'],
-    ['fact'],
+    ['fact', 'short'],
   ]);
 });

@@ -1,10 +1,10 @@
 /** The question that a what-if asks. It names only what holds in the run. */
 
 import { listed } from '../../shared/prose.ts';
-import { emptiedNodes, ROUNDING_MS } from '../engine/actions';
+import { emptiedNodes, lastsAt, ROUNDING_MS } from '../engine/actions';
 import { nodeHitBy } from '../engine/members';
 import type { RunAction } from '../engine/types';
-import { type Change, changesOf, lastsAt } from '../state/changes';
+import { type Change, changesOf } from '../state/changes';
 import type { ScriptEntry } from '../state/content/format';
 import { isRequest, keyOf } from '../state/detour-script';
 import { type FaultKind, isFault, type Phrase } from '../state/faults';
@@ -42,7 +42,7 @@ type Run = Pick<RunView, 'snap'>;
 
 function verbOf({ action: { kind }, is }: Change): Phrase {
   if (is === 'membership')
-    return kind === 'join' ? ['joins', 'join'] : ['leaves the ring', 'leave the ring'];
+    return kind === 'join' ? ['joins', 'join'] : ['is asked to leave', 'are asked to leave'];
   return ((isFault(kind) && VERBS[kind]) || OF_NODE)[is === 'fault' ? 0 : 1];
 }
 

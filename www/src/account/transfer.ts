@@ -1,12 +1,13 @@
 /** Says how many of its keys a joining or emptied node has, and what the rest waits for. */
 
 import { counted, plural } from '../../shared/prose.ts';
-import { markNode } from '../state/node-marks';
+import { emptiedNodes } from '../engine/actions';
+import { markNode, nodeList } from '../state/node-marks';
 import type { Outlook } from '../state/outlook/outlook';
 import type { Facts } from './facts';
+import { lostKeysOf } from './harm';
 import { absenceText } from './placement';
 import { absenceOf, isReachable } from './reach';
-import { isEmptied } from './recovery';
 
 type Replicas = ReadonlyMap<string, readonly string[]>;
 
@@ -23,6 +24,23 @@ function shareOf(stored: number, due: number): string {
   return `${stored === due ? 'all' : stored || 'none'} of its ${due} keys`;
 }
 
+/** Returns the keys of which a node is a replica: those that are left, and the number of all. */
+function dueTo(facts: Facts, node: string): { left: string[]; all: number } {
+  const lost = lostKeysOf(facts);
+  const own = [...(facts.outlook?.ring?.replicas ?? [])].flatMap(([key, names]) =>
+    names.includes(node) ? key : [],
+  );
+  const left = own.filter((key) => holdersOf(facts, key).length > 0);
+  return { left, all: own.filter((key) => left.includes(key) || lost.includes(key)).length };
+}
+
+/** Says what can be refilled of an emptied node. */
+export function refillText(facts: Facts, node: string): string {
+  const { left, all } = dueTo(facts, node);
+  if (left.length === all) return 'it';
+  return `${left.length > 0 ? `only ${left.length}` : 'none'} of its ${counted(all, 'key')}`;
+}
+
 /** Returns the count, and then what the missing keys wait for. */
 export function fillTexts(
   facts: Facts,
@@ -31,19 +49,17 @@ export function fillTexts(
   node: string,
   cause: 'join' | 'erase',
 ): string[] {
-  const due = [...replicas].flatMap(([key, names]) => (names.includes(node) ? key : []));
+  const { left: due, all } = dueTo(facts, node);
   const missing = due.filter((key) => !holdersOf(facts, key).includes(node));
   const status = statusOf(facts, node);
-  if (due.length === 0) return [`${status} no key to store.`];
+  if (all === 0) return [`${status} no key to store.`];
   const stored = due.length - missing.length;
-  const count = `${status} ${shareOf(stored, due.length)}.`;
-  if (missing.length === 0) return [count];
+  const count = `${status} ${shareOf(stored, all)}.`;
+  if (missing.length === 0) return stored < all ? [count, 'No node has the others.'] : [count];
   const mechanism = cause === 'join' ? 'The transfer' : 'The refill';
   if (cause === 'erase' && !outlook.settings.anti_entropy)
     return [count, 'Anti-entropy is off, so nothing refills the rest.'];
-  const emptied = Object.keys(facts.snap.state.nodes).filter(
-    (name) => isEmptied(facts, name) && !isReachable(facts, name),
-  );
+  const emptied = emptiedNodes(facts.snap.actions).filter((name) => !isReachable(facts, name));
   // A range is sent by the node that gives it up. Any other replica can refill a disk.
   const sendersOf = (key: string): string[] => {
     const holders = holdersOf(facts, key);
@@ -69,7 +85,9 @@ export function drainTexts(facts: Facts, replicas: Replicas, node: string): stri
   );
   const isGone = facts.snap.state.nodes[node]?.state === 'left';
   if (kept.length === 0 && short.length === 0)
-    return [`${markNode(node)} stores no key any more, and every key has its replicas.`];
+    return [
+      `${markNode(node)} stores no key any more, and every ${lostKeysOf(facts).length > 0 ? 'remaining ' : ''}key has its replicas.`,
+    ];
   const count =
     kept.length > 0 && !isGone
       ? `${statusOf(facts, node)} ${counted(kept.length, 'key')} left.`
@@ -90,7 +108,7 @@ export function drainTexts(facts: Facts, replicas: Replicas, node: string): stri
   ];
 }
 
-/** The absence of `named` has been told already. */
+/** The absences of `named` and of the visitor's node have been told already. */
 function waitText(
   facts: Facts,
   subject: string,
@@ -102,7 +120,8 @@ function waitText(
     const isSplit = facts.snap.ring.cuts.length > 0;
     return `${subject} has not finished yet${isSplit ? ', and the partition lasts' : ''}.`;
   }
-  if (absent.join() === named) return `${subject} waits for ${markNode(named)}.`;
+  const isTold = absent.every((name) => [named, facts.node].includes(name));
+  if (isTold) return `${subject} waits for ${nodeList(absent)}.`;
   const them = plural(absent.length, 'it', 'them');
   return `${absenceText(facts, absent)}, so ${subject.toLowerCase()} waits for ${them}.`;
 }

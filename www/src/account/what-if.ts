@@ -5,12 +5,13 @@ import type { RunView } from '../state/run-store';
 import { markedAccountOf } from './account';
 import { type Facts, factsOf } from './facts';
 
-export function detourFacts(run: RunView, { request, node, outlook }: OpenDetour): Facts | null {
+export function detourFacts(
+  run: RunView,
+  { request: name, moves, node, outlook }: OpenDetour,
+): Facts | null {
   const { snap } = run;
-  return (
-    snap &&
-    factsOf(run, snap, { request: snap.ops.find(({ id }) => id === request), node, outlook })
-  );
+  const request = snap?.ops.find(({ id }) => id === name);
+  return snap && factsOf(run, snap, { request, node, outlook, began_ms: moves[0]?.at_ms });
 }
 
 /** Returns the account once the consequences have ended, and until then what to watch. */

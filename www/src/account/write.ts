@@ -1,31 +1,41 @@
 /** The account of a put or a delete. */
 
+import { lastsAt } from '../engine/actions';
 import type { KeyView, OpView, Version } from '../engine/types';
 import { acknowledgementsOf } from '../state/acknowledgements';
-import { lastsAt } from '../state/changes';
 import { faultOf } from '../state/faults';
 import { markNode, nodeList, withVerb } from '../state/node-marks';
-import { type Copies, copiesOf, holdersOf, includes, isSuperseded, madeBy } from './copies';
-import { type Facts, lossSince } from './facts';
-import { keyText } from './key';
+import { type Copies, copiesOf, holdersOf, includes, isSuperseded, madeBy, quoted } from './copies';
+import { type Facts, keyText, lossSince } from './facts';
+import { newestText } from './key';
 import { clientOf, failureText, faultDuring, requestText, retryText, subjectOf } from './outcome';
 import { absenceText, consequences, holdersText, untilReturn } from './placement';
-import { hasLostDiskSince, isReachable, replicasOf } from './reach';
-import type { Sentences } from './sentences';
+import { canBeRead, hasLostDiskSince, isReachable, largestQuorum, replicasOf } from './reach';
+import { essential, type KeySentences } from './sentences';
 
-export function writeAccount(facts: Facts, view: KeyView, write: OpView): Sentences {
+export function writeAccount(facts: Facts, view: KeyView, write: OpView): KeySentences {
   if (write.outcome === 'refused') {
-    const nothing = `It changed nothing, so ${clientOf(write)} can safely ${retryText(facts, write)}.`;
-    return { required: [failureText(facts, write), nothing] };
+    const mayRetry = largestQuorum(facts) >= facts.snap.ring.w;
+    const retry = mayRetry ? `, so ${clientOf(write)} can safely ${retryText(facts, write)}` : '';
+    return { subject: [], required: [failureText(facts, write), `It changed nothing${retry}.`] };
   }
   const made = madeBy(facts, view, write);
   const copies = copiesOf(facts, view, made.versions);
   const isSaved = write.outcome === 'ok';
+  const isNodeSpared = isSaved && isSpared(facts, view, write, copies);
   const heard = isSaved ? successText(facts, view, write, copies) : failureText(facts, write);
+  const about = { subject: made.versions, isNodeSpared };
   const isReplaced = isSuperseded(facts, view, write, made);
+  if (made.versions.length === 0 && isSaved && !isReplaced && isLost(facts, write)) {
+    const loss = `${subjectOf(write)} succeeded, but it is lost: no node stores it any more.`;
+    const moral = 'An acknowledgement does not survive the loss of every copy.';
+    const left = view.alive.length > 0 ? essential(newestText(facts, view)) : moral;
+    return { subject: [], harm: [loss], required: [], optional: [left] };
+  }
   if (made.versions.length === 0) {
     const fate = isReplaced ? ['Another write has superseded it.'] : absence(facts, write);
     return {
+      ...about,
       required: [heard, ...fate],
       optional: [isReplaced ? '' : unsyncedText(facts, write, copies)],
     };
@@ -34,31 +44,39 @@ export function writeAccount(facts: Facts, view: KeyView, write: OpView): Senten
   const opening = { ok: '', pending: 'So far, ', timeout: 'Yet ' }[write.outcome];
   const doubt = made.isAmbiguous ? ', unless that is an equal write’s copy' : '';
   const stored = `${opening}${holdersText(facts, copies, what)}${doubt}`;
-  if (isReplaced) return { required: [heard, `${stored}, but another write has superseded it.`] };
+  if (isReplaced)
+    return { ...about, required: [heard, `${stored}, but another write has superseded it.`] };
   const required = [heard, `${stored}.`];
-  if (write.outcome === 'pending') return { required };
+  if (write.outcome === 'pending') return { ...about, required };
   const hasTwins = made.versions.length > 1 && !made.isAmbiguous;
   const count = made.versions.length === 2 ? 'two' : made.versions.length;
-  const twins = hasTwins
-    ? [`It had ${count} coordinators, which made ${count} concurrent versions.`]
-    : [];
+  const result = `made ${count} concurrent versions.`;
+  const twins = hasTwins ? [[`It had ${count} coordinators, which ${result}`, `It ${result}`]] : [];
+  // That no replica can serve it matters more than how it came about.
+  const isServed = copies.nodes.some((name) => isReachable(facts, name));
+  const others = siblingTexts(facts, view, made.versions);
   if (isSaved)
     return {
+      ...about,
+      others,
       required,
       optional: [
-        ...twins,
+        ...twins.map((forms) => forms.slice(isServed ? 0 : 1)),
         unsyncedText(facts, write, copies),
-        siblingText(facts, view, made.versions),
         ...consequences(facts, view, copies, write),
         hasTwins ? '' : substitution(facts, view, write),
       ],
     };
   const holders = holdersOf(copies);
-  const lesson = holders.some((name) => isReachable(facts, name))
-    ? advice(facts, write, made.versions)
-    : `${absenceText(facts, holders)}, so reads can miss it ${untilReturn(holders)}. Then it can appear, despite the timeout.`;
-  return { required: [...required, lesson], optional: twins };
+  const lesson =
+    !canBeRead(facts) || holders.some((name) => isReachable(facts, name))
+      ? advice(facts, write, made.versions)
+      : `${absenceText(facts, holders)}, so reads can miss it ${untilReturn(holders)}. Then it can appear, despite the timeout.`;
+  return { ...about, others, required: [...required, lesson], optional: twins };
 }
+
+const isLost = (facts: Facts, write: OpView): boolean =>
+  !facts.unreported?.length && lossSince(facts, write.started_ms) !== undefined;
 
 /** Returns the latest successful read of a write's key that began after the write. */
 const readSince = ({ requests }: Facts, write: OpView): OpView | undefined =>
@@ -71,6 +89,7 @@ const readSince = ({ requests }: Facts, write: OpView): OpView | undefined =>
 function advice(facts: Facts, write: OpView, own: readonly Version[] = []): string {
   const read = readSince(facts, write);
   const meaning = 'The timeout means “unknown”';
+  if (!read && !canBeRead(facts)) return `${meaning}.`;
   if (!read)
     return `${meaning}: ${clientOf(write)} should read ${keyText(facts)} before trying again.`;
   const isShown =
@@ -98,11 +117,16 @@ function unsyncedText(facts: Facts, write: OpView, copies: Copies): string {
 }
 
 /** Names those who store a sibling of the write, which a retry after a timeout can leave behind. */
-function siblingText(facts: Facts, view: KeyView, own: readonly Version[]): string {
+function siblingTexts(facts: Facts, view: KeyView, own: readonly Version[]): string[] | undefined {
   const others = view.alive.filter((one) => !includes(facts, own, one));
   const holders = holdersOf(copiesOf(facts, view, others));
-  if (holders.length === 0 || holders.some((name) => isReachable(facts, name))) return '';
-  return `${withVerb(holders, 'has', 'have')} a concurrent version, which reads will return as a sibling.`;
+  const [other, more] = others;
+  if (!other || holders.length === 0) return undefined;
+  const one = other.deleted
+    ? 'a concurrent tombstone'
+    : `the concurrent version ${quoted(other.value)}`;
+  const fact = `${withVerb(holders, 'has', 'have')} ${more ? 'concurrent versions' : one}`;
+  return [`${fact}, so ${keyText(facts)} has siblings.`, `${fact}.`];
 }
 
 /** A node that is no replica forwards a write to the first replica that responds. */
@@ -128,10 +152,16 @@ function successText(facts: Facts, view: KeyView, write: OpView, copies: Copies)
   const succeeded = `${subjectOf(write)} succeeded`;
   if (skipped.length > 0) return `${succeeded} without ${nodeList(skipped)}.`;
   const { node } = facts;
-  const involved = [write.via, write.coordinator, ...replicas, ...responders, ...holdersOf(copies)];
-  const isBystander =
-    node && replicas.every((name) => responders.includes(name)) && !involved.includes(node);
-  return isBystander ? `${succeeded}, and did not need ${markNode(node)}.` : `${succeeded}.`;
+  const isBystander = node && isSpared(facts, view, write, copies);
+  return `${succeeded}${isBystander ? `, and did not need ${markNode(node)}` : ''}.`;
+}
+
+/** Whether all replicas have acknowledged a write, and the visitor's node has had no part in it. */
+function isSpared(facts: Facts, view: KeyView, write: OpView, copies: Copies): boolean {
+  const responders = acknowledgementsOf(write).map(({ node }) => node);
+  const involved = [write.via, write.coordinator, ...responders, ...holdersOf(copies)];
+  const isComplete = replicasOf(facts, view).every((name) => responders.includes(name));
+  return isComplete && !involved.includes(facts.node);
 }
 
 /** Describes a write of which no copy is known. */
@@ -152,9 +182,5 @@ function absence(facts: Facts, write: OpView): string[] {
     const client = clientOf(write);
     return [`No node stores it. The write is gone, but ${client} cannot know that without a read.`];
   }
-  return [
-    lossSince(facts, write.started_ms)
-      ? 'Yet it is lost: no node stores it any more. An acknowledgement does not survive the loss of every copy.'
-      : 'No node stores it any more.',
-  ];
+  return ['No node stores it any more.'];
 }

@@ -9,6 +9,22 @@ export type Command = Omit<EntryForm, 'at_ms'>;
 /** Exceeds the nanosecond by which the engine timestamps a command after the latest event. */
 export const ROUNDING_MS = 1e-5;
 
+/** Times that differ by less are the same nanosecond. */
+export const INSTANT_MS = 4e-7;
+
+export const lastsAt = ({ to_ms = Infinity }: RunAction, ms: number): boolean =>
+  to_ms > ms + INSTANT_MS;
+
+/** Whether a fault of a node, or of its links, has begun by a time and lasts. */
+export const hasFaultAt = (actions: readonly RunAction[], node: string, ms: number): boolean =>
+  actions.some(
+    (one) =>
+      one.fault &&
+      [...one.nodes, ...one.others].includes(node) &&
+      one.from_ms <= ms + ROUNDING_MS &&
+      lastsAt(one, ms + ROUNDING_MS),
+  );
+
 export const CRASHES: readonly ActionKind[] = ['kill', 'erase', 'restore'];
 
 export const isCrash = ({ kind }: RunAction): boolean => CRASHES.includes(kind);

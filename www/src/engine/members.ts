@@ -1,11 +1,17 @@
 /** Who belongs to a ring. */
 
 import { nodeOf } from './actions';
-import type { Ring, RunAction } from './types';
+import type { KeyView, Ring, RunAction } from './types';
 
 /** Returns whether the node has been removed. It may still be running, or have crashed before. */
 export const hasLeft = ({ changes = [] }: Pick<Ring, 'changes'>, name: string): boolean =>
   changes.find(({ node }) => node === name)?.change === 'left';
+
+/** Returns the first N nodes of a key's preference list. */
+export const replicasIn = (ring: Ring, { walk }: KeyView): string[] =>
+  walk.flatMap(({ node, place = Infinity }) =>
+    place <= ring.n ? (ring.nodes[node]?.name ?? []) : [],
+  );
 
 /** Returns the node that a partition between two sides separates from all others, if any. */
 function isolatedBy<T>(one: readonly T[], other: readonly T[], ringSize: number): T | undefined {

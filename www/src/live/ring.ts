@@ -56,7 +56,7 @@ const NEWS_MS = 8_000;
 /** In a class of at most this many nodes, every device polls every node. */
 const SMALL_CLASS = 8;
 /** All events of a request have been reported this long after it was sent. */
-const REPORTED_MS = 4_000;
+const EVENTS_KNOWN_MS = 4_000;
 const RENDER_MS = 30;
 const WAIT_MS = 1_000;
 /** The shop's figures change all the time, and its nodes may share the processor with the page. */
@@ -364,7 +364,7 @@ export class LiveRing extends Emitter<'reported'> {
     if (this.isShop) this.recorder.add(steps);
     // Otherwise, the card of that client would be out of date when Ann's cart returns.
     const sentAt = this.client.requests[0]?.started_ms ?? -Infinity;
-    const wantsAll = !this.isShop || performance.now() < sentAt + REPORTED_MS;
+    const wantsAll = !this.isShop || performance.now() < sentAt + EVENTS_KNOWN_MS;
     this.replay.add(wantsAll ? steps : steps.filter(({ event }) => !event.exchange));
   }
 
@@ -438,7 +438,7 @@ export class LiveRing extends Emitter<'reported'> {
     this.replay.end();
     const [op] = this.client.requests;
     const via = op?.outcome === 'ok' ? this.member(op.via ?? '') : undefined;
-    const isRecent = op && performance.now() < op.started_ms + REPORTED_MS;
+    const isRecent = op && performance.now() < op.started_ms + EVENTS_KNOWN_MS;
     if (isRecent && via && victims.includes(via.name)) this.replay.takeResponse(op, via.id);
   }
 }

@@ -2,9 +2,8 @@
 
 import { expect, test } from 'vitest';
 import { accountOf } from '../account/account';
-import { requestFlaws, truthOf } from '../account/oracle.test-support';
 import { accountFlaws, unannouncedChanges } from '../account/oracle-judge.test-support';
-import { Witness } from '../account/oracle-witness.test-support';
+import { Replay } from '../account/oracle-replay.test-support';
 import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import { FAULTS } from '../state/faults';
 import { openApp } from '../state/test-engine';
@@ -26,7 +25,6 @@ test.each([0, 2, 4])(
     const ahead = new CartOutlook({ run, session });
     const told = () => narrate(run, run.snap, ahead.current);
     const press = () => actions.actAtOnce(commandsOf(told().action));
-    const truth = () => truthOf((...question) => session.ask('read', { question }));
     const settle = async () => {
       for (let beat = await ahead.nextBeat(); beat; beat = await ahead.nextBeat())
         await playback.seek(beat.to_ms);
@@ -41,7 +39,6 @@ test.each([0, 2, 4])(
     const [scenario, start] = [run.kept, run.frame.now];
     const [write] = commandsOf(told().action);
     const running = NODES.filter((node) => run.snap.state.nodes[node].state === 'up');
-    const before = await truth();
 
     for (const node of running) {
       for (const kind of ['kill', 'erase', 'cut']) {
@@ -63,12 +60,12 @@ test.each([0, 2, 4])(
           expect(request.outcome, where).not.toBe('pending');
           const now_ms = run.frame.now;
           const whatIf = { scenario: run.kept, moved_ms, now_ms, key: CART, request: request.id };
-          const witness = new Witness(whatIf);
+          const witness = new Replay(whatIf);
           const isAccount = statement.is === 'account';
           const flaws = isAccount ? accountFlaws(witness, text) : unannouncedChanges(witness);
           expect(flaws, where).toEqual([]);
           if (!moment && request.outcome === 'ok' && SCRIPTED.includes(statement.is)) continue;
-          expect(requestFlaws(text, request, before, await truth()), where).toEqual([]);
+          expect(statement.is, where).toBe('account');
         }
       }
     }

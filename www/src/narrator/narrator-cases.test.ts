@@ -60,7 +60,7 @@ async function runAfter(steps: string, onWork = (_: object) => {}): Promise<RunV
 }
 
 const says = (pattern: RegExp) => ({ says: expect.stringMatching(pattern) });
-const IS_LOST = says(/succeeded\. Yet it is lost/);
+const IS_LOST = says(/succeeded, but it is lost/);
 
 const flat = ({ statement, action }: Narration) => ({
   ...(statement.is === 'account' ? { says: accountOf(statement.facts) } : statement),

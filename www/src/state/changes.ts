@@ -1,6 +1,6 @@
 /** Reads from a run what a visitor has changed in a what-if. */
 
-import { changesMembership, isCrash } from '../engine/actions';
+import { changesMembership, INSTANT_MS, isCrash, lastsAt } from '../engine/actions';
 import { nodeHitBy } from '../engine/members';
 import type { RunAction } from '../engine/types';
 import type { ScriptEntry } from './content/format';
@@ -11,12 +11,6 @@ export interface Change {
   is: 'fault' | 'repair' | 'membership';
   at_ms: number;
 }
-
-/** Times that differ by less are the same nanosecond. */
-const INSTANT_MS = 1e-7;
-
-export const lastsAt = ({ to_ms = Infinity }: RunAction, ms: number): boolean =>
-  to_ms > ms + INSTANT_MS;
 
 /** Joins each fault to its repetition, if that began at the instant at which it ended. */
 function withoutRepetitions(actions: readonly RunAction[]): RunAction[] {

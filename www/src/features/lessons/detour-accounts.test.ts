@@ -1,7 +1,6 @@
 /** Accounts after several moves, where a sentence that was true earlier has become false. */
 
 import { expect, test, vi } from 'vitest';
-import { named } from '../../account/oracle.test-support';
 import { isolate, kill, playing } from './detour.test-support';
 
 vi.stubGlobal('dynamoAnimations', 'hold');
@@ -34,7 +33,9 @@ test('an older version is not called the newest while an acknowledged write is l
   await act(erase('A'));
   await act(erase('B'));
   const lost = 'The acknowledged write of “milk, eggs” is lost.';
-  expect(await act(erase('D'))).toContain(`C stores an older version of the cart. ${lost}`);
+  expect(await act(erase('D'))).toContain(
+    `${lost} D lost the hint for C with its disk. C stores the older version “milk”.`,
+  );
   await act({ restart: { node: 'C' } });
   expect(await press('Read the cart')).toContain(lost);
   expect(await press('Add eggs')).not.toContain('lost');
@@ -44,7 +45,7 @@ test('the account says that a deleted value is back, as its cards do', async () 
   const { act, press, guide } = await playing(15, 5);
   await guide.choose(0);
   await guide.toEnd();
-  const isBack = 'That value was deleted, but it is back';
+  const isBack = 'The value “milk” was deleted, but it is back';
   expect(await act(kill('A'))).toContain(isBack);
   expect(await press('Read the cart')).toContain(isBack);
 });
@@ -80,7 +81,7 @@ test('a version that exists only as a hint is not ascribed to the replicas', asy
 test('a failed read says that the nodes with the newest version are down', async () => {
   const { act } = await playing(2, 4);
   for (const node of 'ABDEF') await act(kill(node));
-  expect(await act(read('A'))).toMatch(/the newest version.*A, B and D are down\./);
+  expect(await act(read('A'))).toMatch(/node A is down.*the newest version.*B and D are down\./);
 });
 
 test.each([
@@ -96,9 +97,11 @@ test.each([
     const { act, run } = await playing(lesson, step);
     let text = '';
     for (const node of nodes) text = await act(kill(node));
-    const stores = named(text.replace('No node stores', ''), '$ stores? ');
+    const named = (verb) =>
+      text.match(`((?:[A-F](?:, | and ))*[A-F]) ${verb}`)?.[1].match(/[A-F]/g) ?? [];
+    const stores = named('stores? ');
     const isServed = stores.some((node) => run.snap.state.nodes[node].state === 'up');
-    const down = named(text, '$ (?:is|are) down');
+    const down = named('(?:is|are) down');
     expect(isServed ? [] : stores.filter((node) => !down.includes(node)), text).toEqual([]);
   },
 );
@@ -120,7 +123,7 @@ test('a retry that cannot see the first write announces the sibling', async () =
   await act(isolate('A'));
   const text = await press('Read, then retry');
   expect(run.snap.key.alive.map(({ value }) => value)).toEqual(['milk, eggs', 'milk, eggs']);
-  expect(text).toContain('A has a concurrent version, which reads will return as a sibling.');
+  expect(text).toContain('A has the concurrent version “milk, eggs”');
 });
 
 test('Back to step works after the way back has failed once', async () => {

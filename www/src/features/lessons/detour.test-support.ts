@@ -2,7 +2,7 @@
 
 import { vi } from 'vitest';
 import { accountFlaws } from '../../account/oracle-judge.test-support';
-import { Witness } from '../../account/oracle-witness.test-support';
+import { Replay } from '../../account/oracle-replay.test-support';
 import { whatIfTitle } from '../../account/title';
 import { detourText } from '../../account/what-if';
 import { type Command, ROUNDING_MS } from '../../engine/actions';
@@ -69,8 +69,9 @@ export function judgeDetour(
 ) {
   const detour = guide.detour as OpenDetour;
   const text = plainText(detourText(run, detour));
-  const witness = new Witness({
+  const witness = new Replay({
     scenario: run.kept,
+    began_ms: detour.moves[0]?.at_ms,
     moved_ms,
     now_ms: run.frame.now,
     key: ui.selection.key,

@@ -1,5 +1,6 @@
 /** The actions of a run that can cause an anomaly, and which of them stood between two nodes. */
 
+import { INSTANT_MS } from '../../engine/actions';
 import type { ActionKind, RunAction } from '../../engine/types';
 import { FAULTS, faultOf } from '../../state/faults';
 import type { RunView } from '../../state/run-store';
@@ -52,8 +53,6 @@ export const DELAYS: readonly CauseKind[] = [
   'latency',
 ];
 const BLOCKS: readonly CauseKind[] = [...OUTAGES, 'cut', 'clog', 'message'];
-/** Times that differ by less are the same instant of the engine. */
-const INSTANT_MS = 4e-7;
 
 export function actionsOf(run: RunView): Action[] {
   const indices = (names: string[]) => names.map((name) => run.nodeIndex(name));

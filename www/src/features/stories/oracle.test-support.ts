@@ -6,13 +6,11 @@
 import { expect } from 'vitest';
 import { Sim } from '../../../pkg/dynamo_playground.js';
 import { FrameHead } from '../../../pkg/frame.js';
-import { keyFlaws, named, requestFlaws, truthOf } from '../../account/oracle.test-support';
-import type { Holder, LogEvent, OpView, Version } from '../../engine/types';
+import type { Holder, LogEvent } from '../../engine/types';
 import { plainText } from '../../state/node-marks';
 import type { Entry } from '../../state/shop/scenario';
 import { Claims, nameOf, nodesIn, valuesIn, valuesOf } from './claims.test-support';
-import { ARRIVALS } from './rest.test-support';
-import type { Step, Story } from './story';
+import type { Story } from './story';
 import { textOf } from './test-support';
 
 const NODES = '((?:[A-N](?:, | and )?)+)';
@@ -23,6 +21,20 @@ const PIECE = 1000;
 /** Sentences that state a rule or a verdict. The outcome of the example is checked separately. */
 const RULES =
   /^(Follow the same|The paper lets|The sloppy quorum saved|The hints? still matter|The replay found no|So Dynamo keeps|The write was ack|Repair can only|Last write wins|The vector clocks wrongly|That acknowledged write|Neither writer saw|A shopper has merged|They stay until|The write is reported|The (earlier |later )?(write|shopper) (had|has not|did not)|[A-N] keeps the hint|[A-N] had not responded)/;
+
+/** What a node logs when each mechanism reaches it. */
+const ARRIVALS: Record<string, (to: string, from: string) => string> = {
+  handoff: (to, from) => `^${to} receives a hinted replica of \\S+ from ${from}`,
+  'read repair': (to, from) =>
+    `^${to} receives a read repair for \\S+ from ${from}|^Read repair: ${to} updates its own`,
+  'anti-entropy': (to, from) => `^Anti-entropy: ${to} updates \\S+ from ${from}`,
+};
+
+/** Returns the nodes that some words follow. */
+const named = (text: string, words: string): string[] =>
+  [...text.matchAll(new RegExp(`${NODES} (?:${words})`, 'g'))].flatMap(([, nodes]) =>
+    nodesIn(nodes),
+  );
 
 export class Oracle {
   readonly sim: Sim;
@@ -50,46 +62,6 @@ export class Oracle {
     this.#at = -1;
     this.sim.turn(JSON.stringify({ ...form, script: this.#script }), form.script.length);
     this.sim.monitorHealth();
-  }
-
-  /** Checks the account with which a what-if ends, against every node's store. */
-  async checkAccount({ key }: Story, { at_ms, text: marked, request }: Step): Promise<void> {
-    const text = plainText(marked);
-    const truthAt = (ms: number) => {
-      this.sim.seek(ms);
-      return truthOf((reader, ...args) => Reflect.get(this.sim, reader).apply(this.sim, args));
-    };
-    const [, overtaken] = /(?:has superseded it|write has followed)\. (.+)/.exec(text) ?? [];
-    if (overtaken) {
-      const flaws = keyFlaws(overtaken, key, this.#aliveAt(key, at_ms), await truthAt(at_ms));
-      return expect(flaws, text).toEqual([]);
-    }
-    if (!request) {
-      const now = await truthAt(at_ms);
-      return expect(keyFlaws(text, key, this.sim.key(key).alive, now), text).toEqual([]);
-    }
-    const before = await truthAt(request.started_ms - 1e-3);
-    this.sim.seek(request.started_ms);
-    [this.#key, this.#at, this.#events] = [key, request.started_ms, undefined];
-    const [asked] = this.#logged('^A client (read|write)s', true).slice(-1);
-    if (!asked) throw new Error(`No request began then: ${text}`);
-    const now = await truthAt(at_ms);
-    [this.#at, this.#events] = [at_ms, undefined];
-    const answer = this.#recent.find(({ op, kind }) => op === asked.op && kind === 'answer');
-    if (!answer) throw new Error(`The request has not ended: ${text}`);
-    const failed = this.sim.failedLoadOps().find(({ id }) => id === asked.op);
-    const isRead = asked.text.startsWith('A client reads');
-    const value = /writes "(.*?)"/.exec(asked.text)?.[1] ?? '';
-    const outcome = /in time|timed out/.test(answer.text) ? 'timeout' : 'ok';
-    const own = { key, kind: isRead ? 'get' : 'put', value, outcome, versions: [] };
-    expect(requestFlaws(text, failed ?? (own as unknown as OpView), before, now), text).toEqual([]);
-    const [, result] = /read returned “(.*?)…?”/.exec(text) ?? [];
-    if (result && !answer.text.includes('is stale')) expect(answer.text).toContain(result);
-  }
-
-  #aliveAt(key: string, at_ms: number): Version[] {
-    this.sim.seek(at_ms);
-    return this.sim.key(key).alive;
   }
 
   /** Checks the steps from `first` on. */
@@ -274,8 +246,8 @@ export class Oracle {
       '^The real run’s next action applies here too: (.*)',
       (clauses = '') =>
         this.#script.some(({ at_ms }) => Math.abs(at_ms - this.#at) < 1e-4) &&
-        named(clauses, '$ returns?').every((node) => !this.#isDown(node)) &&
-        named(clauses, '$ (?:loses? \\w+ disk|is down|are down)').every(this.#isDown) &&
+        named(clauses, 'return').every((node) => !this.#isDown(node)) &&
+        named(clauses, 'loses? \\w+ disk|is down|are down').every(this.#isDown) &&
         (!clauses.includes('network heals') || this.sim.ring().cuts.length === 0),
     ],
     [

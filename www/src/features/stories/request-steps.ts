@@ -93,18 +93,22 @@ function answersOf(facts: Facts, read: TracedRequest): string {
   return `${clauses.join(', and ')}.`;
 }
 
+/** Returns the node whose result could not reach the healthy node that the client had contacted. */
+function unheardOf(facts: Facts, request: TracedRequest): number | null {
+  const { via, coordinator, forwards, started_ms } = request;
+  const awaited = coordinator ?? forwards.at(-1)?.node ?? null;
+  if (via === null || awaited === null || wasDown(facts, request, via)) return null;
+  return blocking(facts.moment.actions, [via, awaited], [started_ms, endOf(request)])[0]
+    ? awaited
+    : null;
+}
+
 /** The client sees only that its own node is silent, although that may be waiting for another. */
 function reasonOf(facts: Facts, request: TracedRequest): string {
-  const { error, via, coordinator, forwards } = request;
-  const awaited = coordinator ?? forwards.at(-1)?.node ?? null;
-  const { actions, names: all } = facts.moment;
-  const isBlameless =
-    via !== null &&
-    awaited !== null &&
-    !wasDown(facts, request, via) &&
-    blocking(actions, [via, awaited], [request.started_ms, endOf(request)]).length > 0;
-  if (!isSilence(error) || !isBlameless)
-    return markedError(error.replace('only 0', 'no'), all[via ?? -1]);
+  const { error, via } = request;
+  const awaited = unheardOf(facts, request);
+  if (!isSilence(error) || via === null || awaited === null)
+    return markedError(error.replace('only 0', 'no'), facts.moment.names[via ?? -1]);
   const { names } = wordsOf(facts);
   return `${names(via)} never got the result from ${names(awaited)}`;
 }
@@ -115,8 +119,10 @@ function resultOf(facts: Facts, request: TracedRequest): string {
   const took = endOf(request) - started_ms;
   if (outcome === 'failed') {
     const answered = nodesOf(answeredBy(request, endOf(request)));
-    // The replicas may well have responded to a node that has failed.
-    const isHeard = ![request.via, request.coordinator].some((it) => wasDown(facts, request, it));
+    // The replicas may well have responded to a node that has failed, or is cut off.
+    const isHeard =
+      !(isSilence(request.error) && unheardOf(facts, request) !== null) &&
+      ![request.via, request.coordinator].some((it) => wasDown(facts, request, it));
     const uncounted = (isHeard ? request.calls : []).filter(
       (call) => call.sent_ms < endOf(request) && !call.is_refused && !answered.includes(call.node),
     );

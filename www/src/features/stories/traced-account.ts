@@ -17,8 +17,9 @@ import type {
 import { isInFlight } from '../../state/in-flight';
 import type { Outlook } from '../../state/outlook/outlook';
 import type { Session } from '../../state/session';
-import { endOf, type Facts } from './facts';
-import { wordsOf } from './words';
+import { shortened, valueText } from '../../state/text';
+import { endOf, type Facts, itemsIn } from './facts';
+import { list, wordsOf } from './words';
 
 export interface AccountQuery {
   at_ms: number;
@@ -27,6 +28,10 @@ export interface AccountQuery {
   outlook?: Outlook;
   /** The node that the visitor has broken. */
   node?: string;
+  /** When the what-if began. */
+  began_ms?: number;
+  /** The items that the story's reads have found in the cart again. */
+  returned?: readonly string[];
 }
 
 type Stored = Pick<KeyView, 'key' | 'holders'>;
@@ -113,7 +118,7 @@ function isOvertaken(facts: Facts, request: TracedRequest, at_ms: number): boole
 export async function tracedAccount(
   session: Pick<Session, 'ask'>,
   facts: Facts,
-  { at_ms, request, node, outlook }: AccountQuery,
+  { at_ms, request, node, outlook, began_ms, returned = [] }: AccountQuery,
 ): Promise<Sentences> {
   const { trace, moment } = facts;
   const ended_ms = request?.outcome === 'failed' ? endOf(request) : at_ms;
@@ -143,17 +148,25 @@ export async function tracedAccount(
     view,
     lost: health.lost,
     outlook,
+    began_ms,
   };
   const ofKey = {
     ...known,
     requests: writes.map((one) => viewOf(facts, view, one, ops)).reverse(),
   };
-  if (!request || !own) return sentencesOf({ ...ofKey, node });
+  const stored = view.alive.flatMap(({ value }) => itemsIn(valueText(value)));
+  const items = returned.filter((item) => stored.includes(item)).map((item) => shortened(item));
+  const back = `The cart has ${list(items)} again, despite the checkout.`;
+  const withItems = ({ harm = [], ...rest }: Sentences): Sentences => ({
+    ...rest,
+    harm: items.length > 0 ? [...harm, back] : harm,
+  });
+  if (!request || !own) return withItems(sentencesOf({ ...ofKey, node }));
   const earlier = others.flatMap((one) => versionOf(facts, view, one));
   const account = sentencesOf({ ...known, node, request: own, requests: [own], earlier });
-  if (!isOvertaken(facts, request, at_ms)) return account;
-  const { required, optional } = sentencesOf(ofKey);
+  if (!isOvertaken(facts, request, at_ms)) return withItems(account);
+  const { required, ...rest } = sentencesOf(ofKey);
   const sequel = own.stale ? 'That was stale, and a write has followed.' : 'A write has followed.';
   const change = request.is_read ? sequel : 'Another write has superseded it.';
-  return { required: [...account.required.slice(0, 1), change, ...required], optional };
+  return withItems({ ...rest, required: [...account.required.slice(0, 1), change, ...required] });
 }

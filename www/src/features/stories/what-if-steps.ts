@@ -1,9 +1,9 @@
 /** The steps of a what-if between its fault and its account: requests, handoffs, repairs and idle time. */
 
 import { clausesOf } from '../../account/title';
-import { ROUNDING_MS } from '../../engine/actions';
+import { lastsAt, ROUNDING_MS } from '../../engine/actions';
 import type { RunAction, TracedChange, TracedRequest } from '../../engine/types';
-import { changesOf, lastsAt } from '../../state/changes';
+import { changesOf } from '../../state/changes';
 import { IDLE_MS } from '../../state/outlook/play';
 import { duration, shortened } from '../../state/text';
 import { distinct, endOf, type Facts } from './facts';

@@ -2,53 +2,16 @@
 
 import { expect, test, vi } from 'vitest';
 import { Rng } from '../../../shared/rng.ts';
+import { accountFlaws } from '../../account/oracle-judge.test-support';
 import { plainText } from '../../state/node-marks';
 import { runOf } from '../../state/share';
-import { HALVES, kill, restart } from '../../state/shop.test-support';
+import { kill, restart } from '../../state/shop.test-support';
+import { judgeWhatIf, KINDS, TWO_DOWN } from './kinds.test-support';
 import { Oracle } from './oracle.test-support';
-import { checkRest } from './rest.test-support';
 import { shopAfter, textOf } from './test-support';
 
 vi.setConfig({ testTimeout: 1_800_000 });
 
-const TWO_DOWN = [1000, kill('E'), kill('F'), 10_000];
-const HEALED = [2000, HALVES, 15_000, { heal: {} }, 6000];
-const LOST = [2000, ...[...'EFG'].map((node) => kill(node, 'lose')), 3000];
-
-const example = (kind) => (shop) => shop.stories.showExample(kind, 9);
-const why = (find) => async (shop) => {
-  await shop.app.session.askWhy(await find(shop.app));
-  shop.app.ui.why.story.show(0);
-  await vi.waitFor(() => expect(shop.stories.isSearching).toBe(false), 60_000);
-};
-const keyIn = (state) => (app) => ({
-  key: app.run.snap.health.keys.find((it) => it.state === state).key,
-});
-async function hintOf(app) {
-  const { key } = keyIn('hinted')(app);
-  const { holders } = await app.session.ask('read', { question: ['key', key] });
-  const { node, hint_for } = holders.find(({ kind }) => kind === 'hint');
-  return { hint: { holder: node, target: hint_for, key } };
-}
-async function handoff({ stories }) {
-  await stories.followWrite();
-  await stories.player.approach(stories.story.steps.length - 1);
-  await stories.hintOffer().act();
-}
-
-const KINDS = [
-  ['a sloppy write', {}, TWO_DOWN, ({ stories }) => stories.followWrite()],
-  ['a handoff', {}, TWO_DOWN, handoff],
-  ['a current read', {}, [3000], example('current')],
-  ['a stale read', {}, [2000, HALVES, 15_000], example('stale_or_missing')],
-  ['a failure', { quorum: 'strict' }, TWO_DOWN, example('failed')],
-  ['siblings', {}, HEALED, example('siblings')],
-  ['a returned item', {}, [10_000, HALVES, 30_000, { heal: {} }, 15_000], example('returned')],
-  ['a lost write', {}, LOST, example('lost')],
-  ['a discarded write', { versioning: 'last-write-wins' }, HEALED, example('lost')],
-  ['a cart', {}, TWO_DOWN, why(keyIn('hinted'))],
-  ['a hint', {}, TWO_DOWN, why(hintOf)],
-];
 const isolate = (node) => ({ cut: { from: [node], to: [...'ABCDEFGHIJKL'.replace(node, '')] } });
 const VARIANTS = process.env.ALL_SEEDS
   ? [
@@ -99,8 +62,7 @@ test.each(VARIANTS.flatMap((variant, i) => KINDS.map((kind) => [kind[0], i, kind
       const fault_ms = app.run.frame.now;
       oracle.branch(app.run.kept, { at_ms: fault_ms, ...command });
       oracle.check(whatIf, at + 1);
-      await oracle.checkAccount(whatIf, whatIf.steps.at(-1));
-      checkRest(oracle.sim, whatIf, fault_ms);
+      expect(judgeWhatIf(shop).flaws, textOf(whatIf)).toEqual([]);
       await player.approach(whatIf.steps.length - 1);
       oracle.sim.seek(app.run.frame.now);
       expect(app.run.frame.digest).toBe(oracle.sim.digest());
@@ -174,11 +136,21 @@ async function sequelOf(name: string, step: RegExp, ...commands: object[]) {
   }
   const { story, player } = stories;
   oracle.check(story, player.at);
-  await oracle.checkAccount(story, story.steps.at(-1));
-  checkRest(oracle.sim, story, now);
+  expect(judgeWhatIf(shop).flaws, textOf(story)).toEqual([]);
   oracle.sim.free();
   return textOf({ steps: story.steps.slice(player.at) });
 }
+
+test('the judge catches a false sentence in a story’s what-if', async () => {
+  const shop = await sloppyWrite(/strict quorum/);
+  await shop.app.actions.act(kill('H', 'lose'));
+  const { text, witness, flaws } = judgeWhatIf(shop);
+  const flawsOf = (truth, lie) => accountFlaws(witness, text.replace(truth, lie)).join();
+  expect(flaws).toEqual([]);
+  expect(flawsOf('G stores it', 'E and G store it')).toMatch(/^false: E and G store it/);
+  expect(flawsOf('without E and F', 'without G')).toMatch(/^false: .* without G/);
+  expect(flawsOf(/^H lost.*?\. /, '')).toMatch(/^omitted: .*hints/);
+});
 
 test('a hint that was sent before its holder died still arrives', async () => {
   const sequel = await sequelOf('a handoff', /sends it/, kill('H'));
@@ -251,7 +223,7 @@ test.each([
   [
     /strict quorum/,
     kill('H', 'lose'),
-    /^The shopper’s write succeeded.*G stores it.*H lost the hint for E/,
+    /^H lost the hint for E.*The shopper’s write succeeded.*G stores it/,
   ],
 ])('after the step %s, %j has its consequence', async (step, command, expected) => {
   const { app, stories, sequel } = await sloppyWrite(step);

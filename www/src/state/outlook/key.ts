@@ -2,7 +2,7 @@
 
 import { ROUNDING_MS } from '../../engine/actions';
 import type { Question } from '../../engine/protocol';
-import type { KeyTrace, TracedChange, TracedRequest } from '../../engine/types';
+import type { ChangeReason, KeyTrace, TracedChange, TracedRequest } from '../../engine/types';
 import { KeyHistory } from './key-history';
 import {
   AHEAD_MS,
@@ -75,22 +75,42 @@ export async function keyOutlook(
     .filter(
       ({ isGain, hint_for, reason }) => isGain && hint_for === null && MECHANISMS.includes(reason),
     )
-    .map(({ reason, node, peer, at_ms }) => ({
+    .map((change) => ({ ...change, peer: change.peer ?? responderOf(trace, change) }))
+    .map(({ reason, node, peer, wasEmpty, at_ms }) => ({
       mechanism: reason as Mechanism,
       to: name(node),
       from: peer === null ? undefined : name(peer),
+      wasEmpty,
       at_ms,
     }));
   const changed_ms = Math.max(now, ...ends, ...moves.map(({ at_ms }) => at_ms));
   const rest_ms = pastWrites(trace, Math.max(changed_ms, durableAt(trace, recoveries)));
-  const spentHints = fresh.flatMap(({ node, hint_for, reason, versions }) =>
-    hint_for !== null && reason === 'handoff' && versions.length === 0
-      ? { holder: name(node), owner: name(hint_for) }
-      : [],
-  );
+  const hintsEndedBy = (cause: ChangeReason, changes: readonly TracedChange[]) =>
+    changes.flatMap(({ node, hint_for, reason, versions }) =>
+      hint_for !== null && reason === cause && versions.length === 0
+        ? { holder: name(node), owner: name(hint_for) }
+        : [],
+    );
+  const spentHints = hintsEndedBy('handoff', fresh);
+  const lostHints = hintsEndedBy('lost_disk', moves);
   const gaps = gapsOf(history, [...versions], rest_ms, name);
   const { settings } = run;
-  return { from_ms: now, rest_ms, recoveries, spentHints, gaps, settings, trace, moves };
+  return { from_ms: now, rest_ms, recoveries, spentHints, lostHints, gaps, settings, trace, moves };
+}
+
+/** Returns the node from whose response a coordinator has repaired its own replica. */
+function responderOf({ requests }: KeyTrace, change: TracedChange): number | null {
+  const { reason, node, versions, at_ms } = change;
+  const calls = requests.flatMap((one) =>
+    one.is_read && one.coordinator === node ? one.calls : [],
+  );
+  const source = calls.findLast(
+    (call) =>
+      call.node !== node &&
+      (call.answered_ms ?? Infinity) <= at_ms &&
+      call.versions.some((one) => versions.includes(one)),
+  );
+  return reason === 'read_repair' && source ? source.node : null;
 }
 
 /** Returns when the repairs are on disk, so that a kill at rest cannot undo one, or else when the next request begins. */
@@ -150,7 +170,7 @@ function lastEventOf({ finished_ms, forwards, calls }: TracedRequest): number | 
 function movesOf(
   history: KeyHistory,
   followed: readonly number[],
-): (TracedChange & { isGain: boolean })[] {
+): (TracedChange & { isGain: boolean; wasEmpty: boolean })[] {
   const stored = new Map<string, number[]>();
   return history.trace.changes.flatMap((change) => {
     const { node, hint_for, versions, reason } = change;
@@ -160,7 +180,8 @@ function movesOf(
     if (isLater && hint_for !== null && before.length === 0) return [];
     stored.set(`${node} ${hint_for}`, after);
     if (isLater || reason === 'garbage_collection' || after.join() === before.join()) return [];
-    return { ...change, isGain: after.some((version) => !before.includes(version)) };
+    const isGain = after.some((version) => !before.includes(version));
+    return { ...change, isGain, wasEmpty: before.length === 0 };
   });
 }
 
@@ -185,13 +206,21 @@ function gapsOf(
           (one) => one === old || !history.has([one], old) || !history.copiesOf(one, at_ms)[0],
         ),
       )
-      .map((version) => history.copiesOf(version, at_ms))
-      .filter((copies) => copies.length > 0);
+      .filter((version) => history.copiesOf(version, at_ms).length > 0);
     if (isCollected && own.length > 0) return [];
-    return missing.map((copies) => {
+    return missing.map((number) => {
+      const copies = history.copiesOf(number, at_ms);
+      const { value = null, clock = {} } = versions[number] ?? {};
+      const version = value === null ? { deleted: true, clock } : { value, clock };
       const holders = (owner: number | null): string[] =>
         copies.flatMap(({ node, hint_for }) => (hint_for === owner ? name(node) : []));
-      return { replica: name(replica), sources: holders(null), hinted: holders(replica) };
+      return {
+        replica: name(replica),
+        version,
+        isEmpty: stored.length === 0,
+        sources: holders(null),
+        hinted: holders(replica),
+      };
     });
   });
 }

@@ -6,7 +6,7 @@
 
 import { ROUNDING_MS } from '../../engine/actions';
 import type { SimCalls, Snapshot } from '../../engine/protocol';
-import type { Learning, RunAction, RunSettings } from '../../engine/types';
+import type { Learning, RunAction, RunSettings, Version } from '../../engine/types';
 
 /** How far a copy of the run goes ahead. */
 export const AHEAD_MS = 60_000;
@@ -37,12 +37,17 @@ export interface Recovery {
   to: string;
   /** Absent if the run's event names no sender. */
   from?: string;
+  /** Whether it had no copy of the key before. */
+  wasEmpty: boolean;
   at_ms: number;
 }
 
 /** A replica that still lacks a version once the picture is at rest. Each sibling has its own. */
 export interface Gap {
   replica: string;
+  version: Version;
+  /** Whether it has no copy of the key at all. */
+  isEmpty: boolean;
   /** The nodes that store the version for themselves. */
   sources: string[];
   /** The nodes that keep it as a hint for this replica. */
@@ -64,9 +69,11 @@ export type Belief = Pick<Learning, 'node' | 'kind' | 'at_ms'> & Partial<Pick<Le
 
 export interface RingOutlook {
   change?: MembershipChange;
+  /** Set if the node of that change, a join, was asked to leave too early. */
+  isRemovalIgnored: boolean;
   /** How the others have noticed the fault of the visitor's node, or its end: one entry for each. */
   noticed: Belief[];
-  /** The replicas of each key, also of those that are yet to be written. Absent if the ring has too many keys. */
+  /** The replicas of each key, also of those that are lost, or yet to be written. Absent if the ring has too many keys. */
   replicas?: Map<string, string[]>;
   /** When something in the picture changes, in order. */
   moments: number[];
@@ -79,6 +86,8 @@ export interface Outlook {
   recoveries: Recovery[];
   /** The hints that their holders have dropped, because the replica has the version. */
   spentHints: { holder: string; owner: string }[];
+  /** The hints that the move has erased. */
+  lostHints: { holder: string; owner: string }[];
   gaps: Gap[];
   settings: Pick<RunSettings, 'anti_entropy' | 'read_repair' | 'write_buffer'>;
   /** Set if the picture follows no key. */

@@ -103,7 +103,7 @@ function pathBoxes(g: Geometry, spotlight?: Spotlight | null): Box[] {
 /** A later request replaces the picture of a repair. */
 function transfersIn({ run, guide }: Deps, { op }: Focus): Transfers | null {
   const since = guide?.shownRun;
-  const transfers = since ? transfersOf(run, since) : null;
+  const transfers = since ? transfersOf(run, since, guide?.detour?.outlook?.from_ms) : null;
   return transfers?.total && op && op.started_ms > transfers.at_ms ? null : transfers;
 }
 

@@ -64,6 +64,18 @@ test('the keys that a joining node receives add up to its total', async () => {
   expect(moved).toBe(run.frame.nodeKeys(run.nodeIndex('F')));
 });
 
+test('after an erased disk, the picture drops the join’s counts, and draws only the refill', async () => {
+  const { run, guide, actions, playback } = await endOf(9, 2);
+  await actions.command({ crash: { node: 'F', disk: 'lose' } });
+  expect(guide.shownRun && transfersOf(run, guide.shownRun, run.frame.now)).toBeNull();
+  await actions.command({ restart: { node: 'F' } });
+  const moved_ms = run.frame.now;
+  await playback.seek(moved_ms + 60_000);
+  const refill = guide.shownRun && transfersOf(run, guide.shownRun, moved_ms);
+  expect(refill?.total).toEqual([`${run.frame.nodeKeys(run.nodeIndex('F'))}`, 'keys repaired']);
+  expect(guide.shownRun && transfersOf(run, guide.shownRun, run.frame.now)).toBeNull();
+});
+
 test('a deleted value that returns is marked, but not while its tombstone supersedes it', async () => {
   const marked = (app: Awaited<ReturnType<typeof endOf>>) =>
     Object.values(cards(app)).filter((remark) => remark?.includes('deleted, but back'));

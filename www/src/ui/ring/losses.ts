@@ -1,20 +1,21 @@
 /** Detects that a key's latest acknowledged write is gone, everywhere or from one node. */
 
 import { isCrash, nodeOf } from '../../engine/actions';
-import type { ActionKind, Clock, KeyView, OpView } from '../../engine/types';
+import type { ActionKind, KeyView, OpView } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
-import { descendsFrom } from '../../state/versions';
+import { valueText } from '../../state/text';
 
-/** Returns that write, but only if the engine's own check has found a loss too. */
-export function lostWrite(run: RunView, { key, alive }: KeyView): OpView | undefined {
-  const { state, ops = [] } = run.snap ?? {};
-  const check = state?.invariants?.find(({ name }) => name === 'acknowledged-writes-survive');
-  if (!check || (check.ok && !check.count)) return undefined;
-  const survives = (clock: Clock) => alive.some((version) => descendsFrom(version.clock, clock));
-  const latest = ops.find((op) => op.key === key && op.kind !== 'get' && op.outcome === 'ok');
-  return latest?.kind === 'put' && !latest.versions.every(({ clock }) => survives(clock))
-    ? latest
-    : undefined;
+/** Returns that write, if the simulator lists it as destroyed or discarded. */
+export function lostWrite({ snap }: RunView, { key }: KeyView): OpView | undefined {
+  const latest = snap?.ops.find((op) => op.key === key && op.kind !== 'get' && op.outcome === 'ok');
+  if (latest?.kind !== 'put' || !snap?.health || snap.live) return undefined;
+  const isListed = [...snap.health.lost, ...snap.health.discarded].some(
+    (one) =>
+      one.key === key &&
+      latest.value?.startsWith(valueText(one.value ?? undefined)) &&
+      one.at_ms >= latest.started_ms,
+  );
+  return isListed ? latest : undefined;
 }
 
 /** Whether a node has lost its write buffer since the key was last written. */

@@ -29,14 +29,20 @@ export interface Transfers {
 
 const NAMES_MAX = 3;
 
-export const transfersOf = (run: RunView, since: Trace): Transfers | null =>
-  rebalancing(run, since) ?? antiEntropy(run, since) ?? readRepair(run, since);
+/** In a what-if, `moved_ms` is the time of the latest move. Its account names only the repairs since. */
+export function transfersOf(run: RunView, since: Trace, moved_ms?: number): Transfers | null {
+  const from_ms = moved_ms ?? since.start_ms;
+  const repairs = antiEntropy(run, from_ms, moved_ms === undefined);
+  return rebalancing(run, since) ?? repairs ?? readRepair(run, from_ms);
+}
 
 /** After a join every key goes to one node, and after a leave every key comes from one. */
 function rebalancing(run: RunView, { start_ms, keys: before }: Trace): Transfers | null {
   const changes = run.snap?.ring.changes?.filter(({ at_ms }) => at_ms >= start_ms) ?? [];
   const [change] = changes;
   if (!change || changes.length > 1 || !before?.some(Boolean)) return null;
+  // The counts of keys tell what has moved only as long as no disk is erased.
+  if (run.actions.some(({ kind, from_ms }) => kind === 'erase' && from_ms >= start_ms)) return null;
   const [node, isJoin] = [run.nodeIndex(change.node), change.change === 'joined'];
   const gain = (i: number) => run.frame.nodeKeys(i) - (before[i] ?? 0);
   const routes = before.flatMap((_, other) => {
@@ -50,7 +56,7 @@ function rebalancing(run: RunView, { start_ms, keys: before }: Trace): Transfers
   return routes.length ? { routes, total, before, at_ms: run.frame.now } : null;
 }
 
-function antiEntropy(run: RunView, { start_ms }: Trace): Transfers | null {
+function antiEntropy(run: RunView, start_ms: number, hasTotal: boolean): Transfers | null {
   const events = run.marks.filter(({ kind, at_ms }) => kind === 'mended' && at_ms >= start_ms);
   const last = events.at(-1);
   if (!last) return null;
@@ -61,7 +67,7 @@ function antiEntropy(run: RunView, { start_ms }: Trace): Transfers | null {
     routes.set(`${from} ${to}`, route);
   }
   const receivers = new Set(events.map(({ node }) => node));
-  const outOf = receivers.size === 1 ? ` of ${run.frame.nodeKeys(last.node ?? 0)}` : '';
+  const outOf = hasTotal && receivers.size === 1 ? ` of ${run.frame.nodeKeys(last.node ?? 0)}` : '';
   const isOneKey = receivers.size > 1 && new Set(events.map(({ key }) => key)).size === 1;
   const total: Transfers['total'] = [
     `${events.length}${outOf}`,
@@ -70,7 +76,7 @@ function antiEntropy(run: RunView, { start_ms }: Trace): Transfers | null {
   return { routes: [...routes.values()], total, at_ms: last.at_ms };
 }
 
-function readRepair(run: RunView, { start_ms }: Trace): Transfers | null {
+function readRepair(run: RunView, start_ms: number): Transfers | null {
   const key = run.snap?.key?.key;
   const events = run.marks.filter(
     (one) => one.kind === 'read-repair' && one.at_ms >= start_ms && one.key === key,
