@@ -3,7 +3,7 @@
 //
 // A `truth` has `n`, `r` and `w`; `replicas`, the names on the key's preference list; `sides`, if
 // the network is partitioned; `requests`, newest first; `erasedAt`, when a disk was last lost; and
-// `nodes`, which gives each name its `state`, `membership` and `copies`. A copy has `versions`, and
+// `nodes`, which gives each name its `state`, `membership`, `suspects` and `copies`. A copy has `versions`, and
 // `hintFor` if it is a hint. A version has an `id`, a `value` and `isNewest`.
 
 import { flawsOfAccount } from './witness.mjs';
@@ -54,6 +54,18 @@ const isSavedWith = (truth, hints) =>
     (hint) => hasHint(truth, hint) && isUp(truth)(hint.holder) && isDown(truth)(hint.owner),
   ) && forCart(truth).find(({ kind }) => kind !== 'get')?.outcome === 'ok';
 
+const suspectersOf = (truth, node) =>
+  members(truth).filter((name) => isUp(truth)(name) && truth.nodes[name].suspects.includes(node));
+const isSuspectedByAll = (truth, node) =>
+  same(suspectersOf(truth, node), members(truth).filter(isUp(truth)));
+
+/** `detection-claims.mjs` judges the causes of a suspicion and of its end, which need the run's past. */
+const isTrueRoute = (truth, { coordinator, suspected = [], unsuspected = [] } = {}) =>
+  [...suspected, ...unsuspected].every((name) => !isUp(truth)(name)) &&
+  suspected.every((name) => truth.nodes[coordinator].suspects.includes(name));
+const isTrueReason = (truth, { is, holder, owner }) =>
+  (is === 'suspected') === truth.nodes[holder].suspects.includes(owner);
+
 /** For each kind of statement, whether it is true. */
 const CLAIMS = {
   placement: (truth, { n }) => n === truth.n,
@@ -101,6 +113,10 @@ const CLAIMS = {
     isDown(truth)(node) &&
     truth.nodes[node].runtime === runtime &&
     hasLostDisk === truth.nodes[node].isErased,
+  gossiping: (truth, { node }) => isDown(truth)(node) && !isSuspectedByAll(truth, node),
+  suspected: (truth, { node }) => isDown(truth)(node) && isSuspectedByAll(truth, node),
+  returning: (truth, { node, suspecters }) =>
+    isUp(truth)(node) && same(suspecters, suspectersOf(truth, node)),
   paused: (truth, { nodes }) => nodes.every((name) => truth.nodes[name].state === 'paused'),
   'enough-replicas': (truth, { hints, nodes, n }) =>
     isSavedWith(truth, hints) &&
@@ -168,7 +184,11 @@ export function falsehoodOf(truth, statement, text) {
     const flaws = flawsOfAccount(truth, statement.facts, text);
     return flaws[0] && `the narrator says ${text} (${flaws.join('; ')})`;
   }
-  const isTrue = CLAIMS[statement.is]?.(truth, statement, text);
+  const { route, reasons = [] } = statement;
+  const isTrue =
+    CLAIMS[statement.is]?.(truth, statement, text) &&
+    isTrueRoute(truth, route) &&
+    reasons.every((reason) => isTrueReason(truth, reason));
   return isTrue ? undefined : `the narrator says ${JSON.stringify(statement)}`;
 }
 
@@ -253,12 +273,13 @@ export function falseCard(truth, copies) {
       if (node?.state === 'up') return `the card of ${name} says that it is unknown`;
       continue;
     }
-    // Beside a current hint, a card leaves out the older ones.
+    // Beside a current hint, a card only names the older ones.
     const isOmitted = (copy) =>
       state === 'current' && copy.hintFor && copy.versions.every(({ id }) => id !== known[0]?.id);
     const shown = { copies: node.copies.filter((copy) => !isOmitted(copy)) };
     const stored = [...new Map(versionsOn(shown).map((one) => [one.id, one])).values()];
     const owners = shown.copies.flatMap(({ hintFor }) => hintFor ?? []);
+    const older = node.copies.filter(isOmitted).map(({ hintFor }) => hintFor);
     const expected = {
       missing: stored.length === 0,
       stale: stored.some(({ isNewest }) => !isNewest),
@@ -273,7 +294,7 @@ export function falseCard(truth, copies) {
     };
     const isRole =
       role.is === 'hint'
-        ? same(role.owners, owners)
+        ? same(role.owners, owners) && same(role.older, older)
         : (role.is === 'replica') === truth.replicas.includes(name);
     const isTrue = same(valuesOf(versions), valuesOf(stored)) && expected[state] && isRole;
     if (!isTrue || isDrawnDown !== (node.state === 'down')) {

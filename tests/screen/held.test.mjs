@@ -132,6 +132,8 @@ test('a node that restarts during a hold starts held, and gossip is dated rightl
     for (const { observed } of ring.members) {
       expect(observed.reportedAt - observed.report.node.now_ms).toBeCloseTo(0, -2);
     }
+    // The cart's marks have had B's heartbeats recorded, until its return was known.
+    await world.scheduler.pass(8_000);
     const since = performance.now();
     const record = () => one.gossip.record(ring.member('B').id, 0);
     const { value: read } = await world.scheduler.settle(one.thread.run(record));

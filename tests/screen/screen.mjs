@@ -1,7 +1,7 @@
 // Reads everything that the page would say about a run, and puts it to the oracle.
 
-import { accountOf } from '../../www/src/account/account';
-import { labelOf, sentenceOf } from '../../www/src/narrator/sentences';
+import { labelOf } from '../../www/src/narrator/first-words';
+import { sentenceOf } from '../../www/src/narrator/sentences';
 import { clientStatements, copyStatements } from '../../www/src/ui/ring/label-statements';
 import { clientLabels, replicaLabels } from '../../www/src/ui/ring/labels';
 import {
@@ -17,7 +17,7 @@ import {
 
 const DETAIL = { hasClocks: true, isNumbered: true, hasPlaces: true };
 
-export const textOf = (statement) => sentenceOf(statement, accountOf);
+export const textOf = (statement) => sentenceOf(statement);
 
 /** The form of the text must be right at every moment. */
 export function flawOn(run, { statement, action }, versioning) {

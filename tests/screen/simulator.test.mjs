@@ -4,12 +4,10 @@ import { readFileSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { initSync } from '../../www/pkg/dynamo_playground.js';
 import { Rng } from '../../www/shared/rng';
-import { answer, nothing } from '../../www/src/engine/world';
 import { CartOutlook } from '../../www/src/narrator/cart-outlook';
-import { narrate } from '../../www/src/narrator/narrator';
 import { CART, FIRST_MINUTE } from '../../www/src/state/content/scenarios';
-import { RunStore } from '../../www/src/state/run-store';
 import { falsehoodOn, flawOn, weighted } from './screen.mjs';
+import { Simulation } from './simulation.mjs';
 
 const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..640' : '0..50');
 const [FROM, TO] = SEEDS.split('..').map(Number);
@@ -54,7 +52,8 @@ function truthOf({ state, ring, key, ops }, erasedAt, isDotted) {
       ...copy,
       versions: copy.versions.map(judged),
     }));
-    return [name, { state: node.state === 'crashed' ? 'down' : node.state, copies }];
+    const { suspects = [] } = node;
+    return [name, { state: node.state === 'crashed' ? 'down' : node.state, copies, suspects }];
   });
   const index = (name) => ring.nodes.findIndex((one) => one.name === name);
   const separates = (a, b) =>
@@ -101,33 +100,6 @@ function randomCommand(rng, { state, ops }, number) {
   ]);
 }
 
-/** The page's model of a run, fed by the engine as the page's worker feeds it. */
-class Simulation {
-  run = new RunStore();
-  #world = nothing();
-
-  async ask(call, args) {
-    const reply = await answer({ id: 0, call, args }, this.#world);
-    if (!('value' in reply)) throw new Error(JSON.stringify(reply));
-    return reply.value;
-  }
-
-  async move(call, args) {
-    const { run } = this;
-    run.takeFrame(await this.ask(call, args));
-    const ask = { key: CART, spots: [CART], node: -1, marksFrom: run.marksFrom, questions: {} };
-    run.takeSnapshot(await this.ask('snapshot', ask));
-  }
-
-  pass(ms) {
-    return this.move('seek', { ms: this.run.snap.now + ms });
-  }
-
-  free() {
-    this.#world.sim.free();
-  }
-}
-
 async function visit(seed, told) {
   const [rng, simulation] = [new Rng(String(seed)), new Simulation()];
   const { run } = simulation;
@@ -141,12 +113,14 @@ async function visit(seed, told) {
   const fail = (problem) => {
     throw new Error(`Seed ${seed}: ${problem}\n${log.join('\n')}`);
   };
-  const ahead = new CartOutlook({ run, session: simulation });
+  const ahead = new CartOutlook({ run, session: simulation }, () =>
+    seed % 2 ? 'script' : 'visitor',
+  );
   const check = async () => {
     await ahead.update();
     for (const [name, { state }] of Object.entries(run.snap.state.nodes))
       if (state === 'crashed') restarted.add(name);
-    const narration = narrate(run, run.snap, ahead.current);
+    const narration = ahead.narration(run.snap);
     const truth = { ...truthOf(run.snap, erasedAt, versioning === 'dotted'), restarted };
     truth.replay = ({ request, outlook }) => ({
       scenario: run.kept,

@@ -143,6 +143,7 @@ export class Visit {
         isErased: machine.disk.bytes.length === 0,
         // Only its memory tells a node that the others know of its departure.
         membership: (machine.status() ?? status).membership,
+        suspects: (machine.status()?.members ?? []).flatMap((it) => (it.is_up ? [] : it.name)),
         isRefilling: status.is_refilling,
         isMoving: status.moving_partitions > 0,
         knows: status.members.map(({ name }) => name),

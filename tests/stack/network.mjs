@@ -80,6 +80,8 @@ export class Network {
   /** Called for every packet that a thread sends, and for every message that joins a queue. */
   onPacket = () => {};
   onQueue = () => {};
+  /** Called for every packet that a node makes, even if no link leads to its receiver. */
+  onSend = () => {};
   onDelivery = () => {};
   /** The bandwidth of each socket in each direction, in Mbit/s. Messages queue for it. */
   mbit = Infinity;
@@ -158,6 +160,7 @@ export class Network {
     const { send } = Links.prototype;
     function counted(to, packet) {
       network.#count(to, packet);
+      network.onSend(packet);
       send.call(this, to, packet);
     }
 

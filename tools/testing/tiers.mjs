@@ -110,6 +110,7 @@ export const TIERS = {
       spec('explore/trouble', 'knows its repository'),
       spec('explore/why', 'a hint is traced to the crash'),
       spec('learn/first-frame', 'chosen while'),
+      spec('learn/gossip', 'a passage'),
       spec('learn/learn', 'seven clicks lead to lesson 1 at 390'),
       spec('learn/what-if', 'a menu holds the write'),
       spec('learn/what-if', 'last screen kills A'),

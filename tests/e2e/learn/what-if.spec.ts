@@ -261,4 +261,14 @@ test('the first minute’s last screen kills A during a write', async ({ page })
   expect(nodes.A?.state).toBe('crashed');
   for (const name of 'BC')
     expect(nodes[name]?.keys['cart:ann']).toMatchObject([{ value: 'milk, eggs, jam, tea' }]);
+
+  // The fault can be undone, and the course stays one press away.
+  for (const name of ['Read the cart', 'Restart A']) {
+    for (const way of ['Restart A', 'Take the course']) await expectReadable(ring.button(way));
+    await ring.button(name).click();
+    await expect(ring.button('Take the course')).toBeVisible(SLOW);
+  }
+  await expect(ring.node('A')).toHaveAccessibleName(/, up,/);
+  await ring.button('Take the course').click();
+  await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible(SLOW);
 });

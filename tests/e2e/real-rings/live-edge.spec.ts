@@ -21,14 +21,17 @@ async function joinProcess(name: string, via: string, ...flags: string[]): Promi
 test('the first minute runs on six Durable Objects, and curl appears', async ({ page }) => {
   const { link, member } = await machine.edge();
   const live = await Live.open(page, link);
-  const replicas = await live.firstMinute(async (_, holder) => {
-    // The HTTP API is a second witness, which does not use the observer protocol.
-    for (const name of ['A', 'B', 'D', 'E', 'F']) {
-      const { hints } = await member(name).json<{ hints: number }>('');
-      expect(hints, name).toBe(name === holder ? 1 : 0);
-    }
-    if (holder) expect(await member('C').get('cart:ann')).toMatch(/^503 .*was killed/);
-  });
+  const replicas = await live.firstMinute(
+    async (_, holder) => {
+      // The HTTP API is a second witness, which does not use the observer protocol.
+      for (const name of ['A', 'B', 'D', 'E', 'F']) {
+        const { hints } = await member(name).json<{ hints: number }>('');
+        expect(hints, name).toBe(name === holder ? 1 : 0);
+      }
+      if (holder) expect(await member('C').get('cart:ann')).toMatch(/^503 .*was killed/);
+    },
+    { awaitsSuspicions: true },
+  );
   expect(replicas).toEqual(['A', 'B', 'C']);
   await member('B').put('greeting', 'hello');
   await expect(live.caption).toContainText('An HTTP client’s write of greeting took', SLOW);

@@ -14,7 +14,10 @@ export function labelFaults(stage: Element): string[] {
     [...stage.querySelectorAll(selector)].filter((one) =>
       one.checkVisibility({ visibilityProperty: true }),
     );
-  const labels = shown('.label .plate, .centre, .graph .card, .holdings, .side .verdict');
+  const marks = '.detection :is(.suspicion, .news-age)';
+  const labels = shown(
+    `.label .plate, .centre, .graph .card, .holdings, .side .verdict, .telling text, ${marks}`,
+  );
   for (const [i, label] of labels.entries()) {
     const a = rect(label);
     const frame = label.closest('svg.ring, .graph') ?? stage;
@@ -32,7 +35,8 @@ export function labelFaults(stage: Element): string[] {
       );
       if (depth > 1) faults.push(`${name(label)} overlaps ${name(other)}`);
     }
-    for (const disc of shown('.node .disc')) {
+    // A mark stands on the edge of its node.
+    for (const disc of label.matches(marks) ? [] : shown('.node .disc')) {
       const { left, top, width } = rect(disc);
       const [x, y] = [left + width / 2, top + width / 2];
       const gap = Math.hypot(

@@ -114,7 +114,10 @@ export class Live {
    * Plays the first minute with its buttons, and calls `check` after each step with the node that
    * holds a hint then. Returns the replicas in the order of the preference list.
    */
-  async firstMinute(check: (step: string, holder?: string) => Promise<void>): Promise<string[]> {
+  async firstMinute(
+    check: (step: string, holder?: string) => Promise<void>,
+    { awaitsSuspicions = false } = {},
+  ): Promise<string[]> {
     await check('start');
     await this.press('Add milk');
     await expect(this.main).toHaveText(/^Kill /, SLOW);
@@ -134,10 +137,15 @@ export class Live {
     await check('milk');
 
     await this.press(`Kill ${victim}`);
+    if (awaitsSuspicions) await this.#awaitSuspicions(victim);
     await this.press('Add eggs');
     await expect(this.main).toHaveText(/^Kill \w+ too$/, SLOW);
+    const wentRound = `${first} went round ${victim} because it suspects it`;
+    const either = new RegExp(`${wentRound}|${first} noticed ${victim}’s failure by a timeout`);
+    await expect(this.caption).toContainText(awaitsSuspicions ? wentRound : either, SLOW);
     // If a fallback node responds late, the next one gets a hint too.
-    const [, named = ''] = /\. (.+) stores? (a )?hinted/.exec(await this.caption.innerText()) ?? [];
+    const [, named = ''] =
+      /(?:\.|, so) ([^.]+) stores? (a )?hinted/.exec(await this.caption.innerText()) ?? [];
     const holders = named.split(/, | and /);
     const [holder = ''] = holders;
     const hints = Object.fromEntries(holders.map((name) => [name, `hint for ${victim}`]));
@@ -154,7 +162,20 @@ export class Live {
     const cart = `${both}, jam`;
     await expect(this.caption).toContainText('That was hinted handoff', SLOW);
     await this.expectCopies({ [first]: cart, [second]: cart, [victim]: cart });
+    if (awaitsSuspicions) await expect(this.caption).toContainText(/’s hint left after/, SLOW);
+    await expect(this.page.locator('.detection .suspicion')).toHaveCount(0, SLOW);
     await check('handoff');
     return replicas;
+  }
+
+  /** The nodes gossip, and their news of the victim ages, until all suspect it. */
+  async #awaitSuspicions(victim: string): Promise<void> {
+    await expect(this.page.locator('.detection .news-age').first()).toBeVisible(SLOW);
+    await expect(this.page.locator('.detection .exchange').first()).toBeAttached(SLOW);
+    await expect(this.main).toHaveText('Add eggs');
+    await expect(this.caption).toContainText('decided by itself to suspect', SLOW);
+    await expect(this.page.locator('.detection .suspicion')).toHaveText(
+      Array(5).fill(`${victim}?`),
+    );
   }
 }

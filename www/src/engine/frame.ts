@@ -172,6 +172,9 @@ export class FrameView {
   }
 }
 
+/** The message that begins a gossip exchange. */
+export const DIGEST_KIND = 10;
+
 /** Gossip and probes. */
 export const isGossip = (kind: number): boolean => kind >= 10 && kind <= 14;
 

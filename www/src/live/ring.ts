@@ -26,6 +26,7 @@ import { TabNodes, type Visit } from './hosting/tab-nodes';
 import { type StartCounts, UnfinishedStart } from './hosting/unfinished-start';
 import type { Windows } from './hosting/windows';
 import { isCartKey } from './observing/carts';
+import { LiveDetection } from './observing/detection';
 import { Follower } from './observing/follower';
 import { LiveHealth } from './observing/health';
 import { IDLE_MINUTES, IdleLimit } from './observing/idle-limit';
@@ -96,6 +97,7 @@ export class LiveRing extends Emitter<'reported'> {
   readonly recorder = new Recorder();
   readonly transports = new Transports();
   readonly follower: Follower = new Follower(this);
+  readonly detection: LiveDetection = new LiveDetection(this);
   readonly recovery: RecoveryReplay = new RecoveryReplay(this);
   readonly stage: Stage = new Stage(this);
   readonly visit: Visit;
@@ -183,6 +185,11 @@ export class LiveRing extends Emitter<'reported'> {
 
   get isShop(): boolean {
     return this.subject.kind === 'shop';
+  }
+
+  /** Whether the picture tells the story of Ann's cart, as the first minute does. */
+  get isNarrated(): boolean {
+    return this.#key === CART && !this.room && !this.isShop && !this.follower.story;
   }
 
   /** The request for which the ring is held now. */
@@ -275,6 +282,7 @@ export class LiveRing extends Emitter<'reported'> {
     }
     this.zones.update(this.members, this.isSettled);
     this.#noteFaults();
+    this.detection.update();
     this.idleLimit.onMembers(this.members);
     if (this.isSettled) this.health?.onMembers(this.members);
     this.situation = this.recovery.situation(this.health?.situation() ?? null);
@@ -360,6 +368,7 @@ export class LiveRing extends Emitter<'reported'> {
   /** The shop draws a sample of whole requests, and replays only news and a script's requests. */
   #onSteps(all: readonly Step[]): void {
     this.lastReports.onSteps(all);
+    this.detection.onSteps(all);
     const steps = this.held?.onSteps(all) ?? all;
     if (this.isShop) this.recorder.add(steps);
     // Otherwise, the card of that client would be out of date when Ann's cart returns.

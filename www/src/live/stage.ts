@@ -11,6 +11,7 @@ import type { Client } from './acting/client';
 import type { HeldRequest } from './acting/held-request';
 import type { Shoppers } from './acting/shoppers';
 import { isCartKey } from './observing/carts';
+import type { LiveDetection } from './observing/detection';
 import type { Follower } from './observing/follower';
 import type { LastReports } from './observing/last-reports';
 import type { ObservedRing } from './observing/observed-ring';
@@ -32,6 +33,8 @@ interface StagedRing extends ObservedRing {
   readonly zones: ZoneOrder;
   readonly key: string;
   readonly isShop: boolean;
+  readonly isNarrated: boolean;
+  readonly detection: LiveDetection;
 }
 
 const NO_REPLAY: Sources['replay'] = {
@@ -71,7 +74,7 @@ export class Stage {
 
   /** `ring` is the newest view. */
   draw(ring: Ring): void {
-    const { run, ui, room, isShop, situation, follower } = this.live;
+    const { run, ui, isShop, isNarrated, situation, follower, detection } = this.live;
     const sources = this.#sources(ring);
     const { key, mask } = sources;
     this.#picture = new Picture(sources);
@@ -80,6 +83,8 @@ export class Stage {
     const isFalseAlarm =
       snap.news?.kind === 'failure' && sources.members[snap.news.about]?.state === 'up';
     if (isShop && (isFalseAlarm || !situation)) snap.news = null;
+    const about = sources.members[snap.news?.about ?? -1]?.name ?? '';
+    if (snap.news?.kind !== 'join' && detection.follows(about)) snap.news = null;
     // A story's sentence names a replica that has recorded nothing, so that needs no card.
     if (follower.story && snap.key) {
       snap.key.walk = snap.key.walk.filter(({ node }) => !snap.live?.unreported.includes(node));
@@ -88,7 +93,6 @@ export class Stage {
     ui.spotlight = follower.step?.spotlight ?? null;
     run.acted = true;
     // Ann and her empty cart are drawn from the start, as on the simulator's first screen.
-    const isNarrated = key === CART && !room && !isShop;
     run.source = isNarrated ? FIRST_MINUTE : {};
     run.subject = { kind: isNarrated ? 'first-minute' : 'own' };
     if (isShop && situation) {

@@ -1,7 +1,6 @@
 /** Each fault, before and in the middle of each write of the first minute. */
 
 import { expect, test } from 'vitest';
-import { accountOf } from '../account/account';
 import { accountFlaws, unannouncedChanges } from '../account/oracle-judge.test-support';
 import { Replay } from '../account/oracle-replay.test-support';
 import { CART, FIRST_MINUTE } from '../state/content/scenarios';
@@ -54,7 +53,7 @@ test.each([0, 2, 4])(
           const moved_ms = run.frame.now;
           await settle();
           const { statement } = told();
-          const text = sentenceOf(statement, accountOf);
+          const text = sentenceOf(statement);
           const where = `${kind} ${node} at ${moment}: ${text}`;
           const [request] = run.snap.ops;
           expect(request.outcome, where).not.toBe('pending');
@@ -87,7 +86,7 @@ test('after a kill of B while its copy travels, the first minute rests only once
     expect(told().action).toEqual({ do: 'continue' });
     await playback.seek(beat.to_ms);
   }
-  expect(sentenceOf(told().statement, accountOf)).toBe(
+  expect(sentenceOf(told().statement)).toBe(
     'Ann’s write succeeded without B. A and C store it, and D keeps a hint until B returns.',
   );
 });

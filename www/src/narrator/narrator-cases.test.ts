@@ -9,9 +9,9 @@ import type { Snapshot } from '../engine/protocol';
 import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import type { RunView } from '../state/run-store';
 import { openApp } from '../state/test-engine';
+import { labelOf } from './first-words';
 import { narrate } from './narrator';
 import { type LiveFacts, narrateLive } from './narrator-live';
-import { labelOf } from './sentences';
 import type { Narration } from './statements';
 
 const request = (kind: string, client: string, more: object) => (via: string) => ({

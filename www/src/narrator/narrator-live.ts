@@ -5,10 +5,12 @@ import type { News } from '../engine/news';
 import type { Snapshot } from '../engine/protocol';
 import type { LostWrite, Membership, OpView, RunAction, Value } from '../engine/types';
 import { CART } from '../state/content/scenarios';
+import type { Detection } from '../state/detection';
 import type { RunView } from '../state/run-store';
 import { valueText } from '../state/text';
 import type { Versioning } from '../state/versions';
 import { Cart } from './cart';
+import { withDetection } from './detection';
 import { narrateCart, type Setting, workOf } from './narrator';
 import type { Action, Narration, RequestStatement, Statement } from './statements';
 
@@ -66,6 +68,7 @@ export interface LiveFacts {
   disturbance?: { request: OpView; node?: string; actions: RunAction[] };
   /** The nodes that have been down at some time during the request that is being held. */
   downDuringHold?: string[];
+  detection?: Detection;
   /** What the picture illustrates. */
   focus: { op?: OpView; news?: News };
   /** The key in the picture, as it may be shown. Empty while the picture shows all keys. */
@@ -85,12 +88,12 @@ export function narrateLive(run: RunView, facts: LiveFacts): Narration {
     return { statement: { is: 'not-started' }, action: { do: 'adopt', nodes: facts.allFailed } };
   if (statement || !snap) return { statement: statement ?? { is: 'starting' } };
   const cart = new Cart(run, snap, facts.requests);
-  return (
+  const narration =
     membersOf(facts, snap) ??
     otherKeyOf(facts, cart) ??
     progressOf(facts, cart) ??
-    restOf(facts, cart)
-  );
+    restOf(facts, cart);
+  return facts.detection ? withDetection(narration, cart, facts.detection) : narration;
 }
 
 export function requestOf(op: OpView): RequestStatement {

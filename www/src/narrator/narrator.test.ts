@@ -1,13 +1,13 @@
 /** The story's path. Random visitors in tests/screen check that each statement is true. */
 
 import { expect, test } from 'vitest';
-import { accountOf } from '../account/account';
 import type { Snapshot } from '../engine/protocol';
 import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import { listOf } from '../state/name-lists';
 import { openApp } from '../state/test-engine';
+import { labelOf } from './first-words';
 import { narrate } from './narrator';
-import { labelOf, sentenceOf } from './sentences';
+import { sentenceOf } from './sentences';
 import { commandsOf } from './statements';
 
 async function firstMinute(settings = {}) {
@@ -34,7 +34,7 @@ async function firstMinute(settings = {}) {
     }
     return labels;
   };
-  return { act, follow, caption: () => sentenceOf(told().statement, accountOf) };
+  return { act, follow, caption: () => sentenceOf(told().statement) };
 }
 
 test('the main button tells the story of hinted handoff', async () => {

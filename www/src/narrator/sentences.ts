@@ -1,11 +1,13 @@
-/** Puts the narrator's statements and actions into words. */
+/** Puts the narrator's statements into words, with their nodes marked. Load it after the first screen. */
 
 import type { Runtime } from '../../shared/observer/protocol';
+import { markedAccountOf } from '../account/account';
 import type { Hint } from '../account/copies';
-import type { Facts } from '../account/facts';
-import { listOf, withVerb } from '../state/name-lists';
+import { markNode, nodeList, plainText, withVerb } from '../state/node-marks';
 import { count, duration, reasonOf, shortened } from '../state/text';
-import type { Action, RequestStatement, Shortage, Statement } from './statements';
+import * as detection from './detection-words';
+import { placementOf } from './first-words';
+import type { RequestStatement, Shortage, Statement } from './statements';
 
 /** The name of a client that gave none. The page's own requests always do. */
 export const UNNAMED_CLIENT = 'HTTP client';
@@ -26,23 +28,31 @@ function request(one: RequestStatement): string {
   const what = `${who}’s ${verb} of ${shortened(key)}`;
   if (outcome === 'pending') {
     const wait = need ? `, which waits for ${quorumOf(kind, need)} replicas` : '';
-    return `${what} reached ${via}${wait}.`;
+    return `${what} reached ${markNode(via)}${wait}.`;
   }
   if (outcome === 'timeout' && kind !== 'get')
     return `${what} timed out. It may still take effect.`;
   if (outcome !== 'ok') return `${what} failed${one.error && `: ${reasonOf(one.error)}`}.`;
   if (one.missedReplicas) {
-    const nodes = `${quorum.length > 1 ? 'nodes' : 'node'} ${listOf(quorum)}`;
+    const nodes = `${quorum.length > 1 ? 'nodes' : 'node'} ${nodeList(quorum)}`;
     return `${what} found nothing, because only the fallback ${nodes} responded.`;
   }
-  const how = `${listOf(quorum)} ${kind === 'get' ? 'responded' : 'acknowledged it'}`;
+  const how = `${nodeList(quorum)} ${kind === 'get' ? 'responded' : 'acknowledged it'}`;
   const detail = quorum.length > 0 ? `: ${how} (${quorumOf(kind, need)})` : '';
   const result = one.latencyMs === undefined ? 'succeeded' : `took ${duration(one.latencyMs)}`;
   return `${what} ${result}${detail}.`;
 }
 
+function failureOf(kill: { node: string; runtime?: Runtime; hasLostDisk?: boolean }): string {
+  const node = markNode(kill.node);
+  if (kill.hasLostDisk) return `${node} has lost its disk`;
+  return kill.runtime ? `${node}’s ${KILLED[kill.runtime]}` : `${node} is down`;
+}
+
+const holdersOf = (hints: readonly Hint[]): string[] => [...new Set(hints.map((it) => it.holder))];
+
 function hinted(hints: readonly Hint[]): string {
-  const holders = [...new Set(hints.map(({ holder }) => holder))];
+  const holders = holdersOf(hints);
   const owners = [...new Set(hints.map(({ owner }) => owner))];
   const replicas = hints.length > 1 ? 'hinted replicas' : 'a hinted replica';
   const stores = `${withVerb(holders, 'stores', 'store')} ${replicas}`;
@@ -56,14 +66,13 @@ type Worded = Exclude<Statement, { is: 'account' }>;
 type Sentences = { [S in Worded as S['is']]: (statement: S) => string };
 
 const SENTENCES: Sentences = {
-  placement: ({ n }) =>
-    `Ann’s cart belongs on the first ${n > 1 ? `${n} nodes` : 'node'} clockwise from its key.`,
+  placement: ({ n }) => placementOf(n),
   stored: ({ nodes, bystanders, next }) => {
     const stored = `${withVerb(nodes, 'stores', 'each store')} a replica.`;
     if (next === 'refused') return `${stored} This page may not kill ${nodes[1] ? 'them' : 'it'}.`;
     if (next === 'nothing') return stored;
     return bystanders.length > 0
-      ? `The cart does not belong on ${listOf(bystanders)}, so try killing one of its replicas.`
+      ? `The cart does not belong on ${nodeList(bystanders)}, so try killing one of its replicas.`
       : `${stored} What if ${nodes[1] ? 'one of them' : 'it'} fails?`;
   },
   stale: ({ nodes }) =>
@@ -79,7 +88,7 @@ const SENTENCES: Sentences = {
   unseen: () => 'The ring stores a cart that Ann has not seen. She reads it before she adds to it.',
   deleted: () => 'Ann’s cart was deleted. Its newest version is a tombstone.',
   empty: () => 'No running node stores Ann’s cart.',
-  refilling: ({ nodes }) => `Anti-entropy is refilling ${listOf(nodes)} from the other replicas.`,
+  refilling: ({ nodes }) => `Anti-entropy is refilling ${nodeList(nodes)} from the other replicas.`,
   'too-few-running': ({ w }) =>
     `Even Dynamo has a limit: a write needs W = ${count(w, 'running node')}.`,
   'replicas-down': ({ nodes, hasFallback, shortage }) => {
@@ -87,32 +96,49 @@ const SENTENCES: Sentences = {
     if (!hasFallback) return `${down}, and no fallback node is left.`;
     return `${shortage ? refusal(shortage) : down}. Can Ann still add to her cart?`;
   },
-  killed: ({ node, runtime, hasLostDisk }) =>
-    `${hasLostDisk ? `${node} has lost its disk` : `${node}’s ${KILLED[runtime]}`}. ` +
-    'Can Ann still add to her cart?',
+  killed: (one) => `${failureOf(one)}. Can Ann still add to her cart?`,
+  gossiping: (one) => detection.gossiping(failureOf(one), one.node),
+  suspected: detection.suspected,
+  returning: detection.returning,
   paused: ({ nodes }) => `${withVerb(nodes, 'is', 'are')} paused.`,
-  'enough-replicas': ({ hints, nodes, n }) =>
-    `${listOf(nodes)} acknowledged the write: ${nodes.length} of ${n} replicas` +
-    `${2 * nodes.length > n ? ', a majority' : ''}. ${hinted(hints)}`,
-  sloppy: ({ fallbacks, w, shortage }) =>
-    `A ${shortage.rival} quorum would have refused this write. Dynamo’s sloppy quorum counted ` +
-    `the fallback ${fallbacks[1] ? 'nodes' : 'node'} ${listOf(fallbacks)} toward W = ${w}.`,
-  handoff: ({ holder, owner }) =>
-    `${owner} responds again, so ${holder} delivers its hinted replica.`,
-  'handed-off': () =>
-    'That was hinted handoff: every replica has caught up, and Ann never had to wait for that.',
-  coordinating: ({ node, kind, need }) =>
-    `${node} contacts the replicas and waits until ${quorumOf(kind, need)} confirm.`,
+  'enough-replicas': ({ hints, nodes, n, route }) => {
+    const share = `${nodes.length} of ${n} replicas${2 * nodes.length > n ? ', a majority' : ''}`;
+    if (!route) return `${nodeList(nodes)} acknowledged the write: ${share}. ${hinted(hints)}`;
+    const keeps = withVerb(holdersOf(hints), 'stores a hinted replica', 'store hinted replicas');
+    const stores = withVerb(nodes, 'stores', 'store');
+    return `${detection.routed(route)}, so ${keeps}. ${stores} the write too: ${share}.`;
+  },
+  sloppy: ({ fallbacks, w, shortage, route }) => {
+    const nodes = `the fallback ${fallbacks[1] ? 'nodes' : 'node'} ${nodeList(fallbacks)}`;
+    const refused = `A ${shortage.rival} quorum would have refused`;
+    return route
+      ? `${detection.routed(route)}. ${refused}, but the sloppy quorum counted ${nodes}.`
+      : `${refused} this write. Dynamo’s sloppy quorum counted ${nodes} toward W = ${w}.`;
+  },
+  handoff: ({ holder, owner, reasons = [] }) =>
+    reasons.map(detection.dueHint).join(' ') ||
+    `${markNode(holder)} has a hinted replica to deliver to ${markNode(owner)}.`,
+  'handed-off': ({ reasons = [] }) =>
+    reasons.length > 0
+      ? `That was hinted handoff: every replica has caught up. ${reasons.map(detection.deliveredHint).join(' ')}`
+      : 'That was hinted handoff: every replica has caught up, and Ann never had to wait for that.',
+  coordinating: ({ node, kind, need, route }) =>
+    route
+      ? detection.routing(route)
+      : `${markNode(node)} contacts the replicas and waits until ${quorumOf(kind, need)} confirm.`,
   'coordinator-down': ({ node }) =>
-    `The request’s coordinator, ${node}, is not running. The client waits.`,
+    `The request’s coordinator, ${markNode(node)}, is not running. The client waits.`,
   'coordinator-restarted': ({ node }) =>
-    `${node} has restarted, and has forgotten the request. The client waits.`,
+    `${markNode(node)} has restarted, and has forgotten the request. The client waits.`,
   settling: () => 'The nodes are still at work. Watch Ann’s cart.',
-  replicating: ({ node, n }) => `Ann’s cart is saved, but ${node} still wants N = ${n} copies.`,
+  replicating: ({ node, n, route }) =>
+    route?.unsuspected.length
+      ? detection.awaiting(route)
+      : `Ann’s cart is saved, but ${markNode(node)} still wants N = ${n} copies.`,
   partition: ({ from, to, isOneWay }) =>
     isOneWay
-      ? `The network drops all messages from ${listOf(from)} to ${listOf(to)}.`
-      : `A network partition separates ${listOf(from)} from ${listOf(to)}.`,
+      ? `The network drops all messages from ${nodeList(from)} to ${nodeList(to)}.`
+      : `A network partition separates ${nodeList(from)} from ${nodeList(to)}.`,
   request,
 
   starting: () => 'Starting the nodes…',
@@ -131,67 +157,38 @@ const SENTENCES: Sentences = {
     `${withVerb(nodes, 'does not report, so its', 'do not report, so their')} state is unknown.`,
   'own-node': ({ node, state }) =>
     ({
-      waiting: `This tab is node ${node}. It is waiting for a member to add it.`,
-      joining: `${node} is joining the ring.`,
-      leaving: `${node} is transferring its data. Keep this tab open.`,
-      withholding: `${node} was removed from the ring. It hands over no more data, because that could bring deleted keys back.`,
+      waiting: `This tab is node ${markNode(node)}. It is waiting for a member to add it.`,
+      joining: `${markNode(node)} is joining the ring.`,
+      leaving: `${markNode(node)} is transferring its data. Keep this tab open.`,
+      withholding: `${markNode(node)} was removed from the ring. It hands over no more data, because that could bring deleted keys back.`,
     })[state],
   'no-ring': () =>
     'Every running node has lost its disk. The ring forms again when all members reach each other.',
   'removal-waits': ({ node }) =>
-    `${node}’s removal is waiting: ${node} is down, and this key’s remaining replicas are refilling.`,
+    `${markNode(node)}’s removal is waiting: ${markNode(node)} is down, and this key’s remaining replicas are refilling.`,
   'too-small': ({ members, r, w }) =>
     `The ring has ${count(members, 'node')}, too few for R = ${r} and W = ${w}.`,
   forming: () => 'The ring is forming: some keys do not have enough replicas yet.',
   joining: () => 'A new node asks a member to add it.',
   joined: ({ node, isKnownToAll }) =>
     isKnownToAll
-      ? `Every running node knows that ${node} has joined.`
-      : `${node} has joined and takes its share of the keys. The news is spreading.`,
+      ? `Every running node knows that ${markNode(node)} has joined.`
+      : `${markNode(node)} has joined and takes its share of the keys. The news is spreading.`,
   leaving: ({ nodes }) =>
     `${withVerb(nodes, 'is', 'are')} leaving the ring, ` +
     `and must first transfer ${nodes[1] ? 'their' : 'its'} data.`,
-  left: ({ node }) => `${node} has left the ring.`,
+  left: ({ node }) => `${markNode(node)} has left the ring.`,
   discarded: ({ client, value }) =>
     `${client}’s write of “${shortened(value)}” was acknowledged, but it is gone: ` +
     'the versioning discarded it for a concurrent write.',
-  sending: ({ client, via }) => `${client}’s request is on its way to ${via}.`,
+  sending: ({ client, via }) => `${client}’s request is on its way to ${markNode(via)}.`,
   'other-key': ({ key }) => `These are the replicas of ${shortened(key)}.`,
   'all-keys': () => 'The picture shows all keys.',
 };
 
-/** `accountOf` is an argument because the first minute loads it after the first paint. */
-export function sentenceOf(statement: Statement, accountOf: (facts: Facts) => string): string {
-  if (statement.is === 'account') return accountOf(statement.facts);
+export function markedSentenceOf(statement: Statement): string {
+  if (statement.is === 'account') return markedAccountOf(statement.facts);
   return (SENTENCES[statement.is] as (statement: Worded) => string)(statement);
 }
 
-const LABELS = {
-  read: 'Read the cart',
-  heal: 'Heal the network',
-  'add-node': 'Add a node',
-  'show-cart': 'Show Ann’s cart',
-  continue: 'Continue',
-  'start-lessons': 'Take the course',
-};
-
-export function labelOf(action: Action): string {
-  switch (action.do) {
-    case 'add':
-      return action.client === 'Ann'
-        ? `Add ${action.item}`
-        : `${action.client} adds ${action.item} on the other side`;
-    case 'kill':
-      return `Kill ${action.node}${action.isSecond ? ' too' : ''}`;
-    case 'restart': {
-      const { length } = action.further ?? [];
-      return `Restart ${[action.node, 'both'][length] ?? `all ${length + 1}`}`;
-    }
-    case 'adopt':
-      return action.nodes[3]
-        ? `Restart ${count(action.nodes.length, 'node')}`
-        : `Restart ${listOf(action.nodes)}`;
-    default:
-      return LABELS[action.do];
-  }
-}
+export const sentenceOf = (statement: Statement): string => plainText(markedSentenceOf(statement));

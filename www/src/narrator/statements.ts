@@ -34,6 +34,20 @@ export interface Shortage {
   rival: 'majority' | 'strict';
 }
 
+/** The replicas that were down when a write began, by whether its coordinator suspected them then. */
+export interface Route {
+  coordinator: string;
+  suspected: string[];
+  unsuspected: string[];
+}
+
+/** What the holder of a hint thinks of its owner, which is running again, and what has told it. */
+export type HintReason = Hint &
+  (
+    | { is: 'suspected' | 'unsuspected' }
+    | { is: 'told'; means: 'gossip' | 'probe' | 'greeting'; from: string }
+  );
+
 /** About Ann's cart, in a simulated or a live ring. */
 export type CartStatement =
   | { is: 'placement'; n: number }
@@ -51,19 +65,32 @@ export type CartStatement =
   | { is: 'too-few-running'; w: number }
   | { is: 'replicas-down'; nodes: string[]; hasFallback: boolean; shortage?: Shortage }
   | { is: 'killed'; node: string; runtime: Runtime; hasLostDisk: boolean }
+  /** The node is down, and some of the running nodes do not suspect it yet. */
+  | { is: 'gossiping'; node: string; runtime?: Runtime; hasLostDisk?: boolean }
+  /** Every running node suspects it: `timedOut` after their own requests, and the rest by its age. */
+  | {
+      is: 'suspected';
+      node: string;
+      limit_ms: number;
+      timedOut: string[];
+      hasOldNews: boolean;
+      next: 'write' | 'kill' | 'nothing';
+    }
+  /** The node runs again, and these nodes still suspect it. */
+  | { is: 'returning'; node: string; suspecters: string[] }
   | { is: 'paused'; nodes: string[] }
   /** The holders run, and the owners are down. `nodes`, enough for W, acknowledged the last write. */
-  | { is: 'enough-replicas'; hints: Hint[]; nodes: string[]; n: number }
+  | { is: 'enough-replicas'; hints: Hint[]; nodes: string[]; n: number; route?: Route }
   /** The last write has succeeded only because these fallback nodes counted toward W. */
-  | { is: 'sloppy'; fallbacks: string[]; w: number; shortage: Shortage }
-  | ({ is: 'handoff' } & Hint)
-  | { is: 'handed-off' }
-  | { is: 'coordinating'; node: string; kind: OpKind; need: number }
+  | { is: 'sloppy'; fallbacks: string[]; w: number; shortage: Shortage; route?: Route }
+  | ({ is: 'handoff'; reasons?: HintReason[] } & Hint)
+  | { is: 'handed-off'; reasons?: HintReason[] }
+  | { is: 'coordinating'; node: string; kind: OpKind; need: number; route?: Route }
   | { is: 'coordinator-down'; node: string }
   | { is: 'coordinator-restarted'; node: string }
   /** The run has not come to rest, and no other statement says why. */
   | { is: 'settling' }
-  | { is: 'replicating'; node: string; n: number }
+  | { is: 'replicating'; node: string; n: number; route?: Route }
   | { is: 'partition'; from: string[]; to: string[]; isOneWay: boolean }
   /** What has become of a request, or else of the cart's copies. */
   | { is: 'account'; facts: Facts };

@@ -14,7 +14,11 @@ import { frameOf, seekMoment } from './seek-moment';
 const asJson = (value: object | string): string =>
   typeof value === 'string' ? value : JSON.stringify(value);
 
+export type Issuer = 'visitor' | 'script';
+
 export class Actions {
+  /** Who has issued the latest command. Absent until the open run has had one. */
+  issuer: Issuer | undefined;
   /** Set while a precomputed frame stands in for a run that the engine has yet to open. */
   #pendingLoad: Promise<void> | null = null;
 
@@ -97,7 +101,11 @@ export class Actions {
   }
 
   /** Issues a command, which in the past starts a branch. Returns the name of its operation. */
-  async command(command: Command | string, further: readonly Command[] = []): Promise<string> {
+  async command(
+    command: Command | string,
+    further: readonly Command[] = [],
+    issuer: Issuer = 'script',
+  ): Promise<string> {
     const { run, session, playback, excursions, guide, past } = this.app;
     if (this.#pendingLoad) {
       this.app.ui.emit('queued');
@@ -112,6 +120,7 @@ export class Actions {
       further: further.map(asJson),
     });
     run.acted = true;
+    this.issuer = issuer;
     session.take(moved);
     guide.acted();
     await session.pull();
@@ -129,7 +138,7 @@ export class Actions {
       if (stories?.takesFaults) return await stories.whatIf(commands).then(() => '');
       const name = await this.#asDetour(commands);
       if (name !== undefined) return name;
-      const issue = () => this.command(command, further);
+      const issue = () => this.command(command, further, 'visitor');
       return await (this.app.ui.recovery?.watch?.(issue) ?? issue());
     } catch (error) {
       this.app.ui.say(error);
@@ -169,6 +178,7 @@ export class Actions {
 
   async #opened(reading?: Reading): Promise<void> {
     const { run, ui, guide } = this.app;
+    this.issuer = undefined;
     await guide.opened(run.source, reading);
     ui.emit('opened');
   }

@@ -4,6 +4,7 @@ import type { Ask, Question } from '../engine/protocol';
 import type { About, Outcomes, Why } from '../engine/types';
 import type { Classroom } from './classroom';
 import { OWN } from './content/subject';
+import type { Detection } from './detection';
 import { Emitter } from './emitter';
 import type { Destination, LayoutName, Place } from './place';
 import { NOTHING, type Selection } from './selection';
@@ -136,6 +137,8 @@ export class UiState extends Emitter<UiEvent> {
   /** Set while the table of designs is open. Returns a replay's outcomes, or why it has none. */
   outcomesOfDesign: ((id: string) => Outcomes | string | undefined) | null = null;
   spotlight: Spotlight | null = null;
+  /** Returns who suspects whom, while the ring shows Ann's cart. */
+  detection: () => Detection | undefined = () => undefined;
   /** How far a long seek or replay has come. */
   replay: { from_ms?: number; at_ms: number; to_ms: number } | null = null;
   /** Extra keys whose ring positions a view needs. */

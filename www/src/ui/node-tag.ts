@@ -5,9 +5,15 @@ import { splitAtNodes } from '../state/node-marks';
 import type { RunView } from '../state/run-store';
 import { SMALL_RING, tintOf, zoneTints } from './tint';
 
-/** Draws the marked nodes of a sentence like their discs. */
-export const withDiscs = (run: RunView, text: string): (TemplateResult | string)[] =>
-  splitAtNodes(text).map((part, at) => (at % 2 === 1 ? nodeTag(run, part) : part));
+/** Draws the marked nodes of a sentence like their discs. No line breaks between a disc and its “’s”. */
+export function withDiscs(run: RunView, text: string): (TemplateResult | string)[] {
+  const parts = splitAtNodes(text);
+  const endingOf = (part = ''): string => /^\S*/.exec(part)?.[0] ?? '';
+  return parts.map((part, at) => {
+    if (at % 2 === 0) return at === 0 ? part : part.slice(endingOf(part).length);
+    return html`<span class="unbroken">${nodeTag(run, part)}${endingOf(parts[at + 1])}</span>`;
+  });
+}
 
 /** Draws each node's letter in a sentence like its disc. Quoted values stay text. */
 export const withNodeTags = (run: RunView, text: string): (TemplateResult | string)[] =>

@@ -1,12 +1,11 @@
-/** The first screen: a write, two failures, a sloppy quorum and a handoff, one button at a time. */
+/** The first screen: a write, two failures, gossip, a sloppy quorum and a handoff, one button at a time. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Facts } from '../../account/facts';
 import { Cart } from '../../narrator/cart';
 import type { CartOutlook } from '../../narrator/cart-outlook';
+import { labelOf, placementOf } from '../../narrator/first-words';
 import { narrate } from '../../narrator/narrator';
-import { labelOf, sentenceOf } from '../../narrator/sentences';
-import { commandsOf } from '../../narrator/statements';
+import { type Action, commandsOf, type Narration, type Statement } from '../../narrator/statements';
 import type { App } from '../../state/app';
 import { tied } from '../../state/content/format';
 import { CART } from '../../state/content/scenarios';
@@ -16,48 +15,50 @@ import { notLoaded } from '../../state/text';
 import { isMoving } from '../../state/ways';
 import { mainButton } from '../../ui/main-button';
 import { ARTICLE, ARTICLE_TITLE, hasManual } from '../../ui/manual';
-import { withNodeTags } from '../../ui/node-tag';
+import { withDiscs } from '../../ui/node-tag';
+import { LookAhead } from './look-ahead';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'guide' | 'past'>;
+
+/**
+ * What starts the clock, while it stands still.
+ *
+ * - `on-command`: any command does. The Pause button leaves it so.
+ * - `on-outlook`: a move has been made, and the run plays once its look ahead has ended.
+ * - `on-press`: a script has paused the run, so only a button does.
+ */
+type Start = 'on-command' | 'on-outlook' | 'on-press';
 
 const LOADING = 'The simulator is still loading. Your action will run when it is ready.';
 
 export class FirstMinute {
-  /** After a script's pause, a command no longer starts the clock. After the Pause button, it does. */
-  #isPaused = false;
+  #start: Start = 'on-command';
   /** Set until the engine has taken the main button's commands. */
   #sending: Promise<void> | undefined;
   #hasQueued = false;
-  #awaitAccount = (_: Facts): string => {
-    this.#lookAhead();
-    return this.#download === 'failed' ? notLoaded('The explanation') : 'One moment…';
-  };
-  /** Replaced once the account has loaded. No request needs it before the first command. */
-  #accountOf = this.#awaitAccount;
-  /** Of the account. After a failure, the next command tries again. */
-  #download: 'due' | 'requested' | 'failed' = 'due';
-  /** Loads with the account. */
-  #ahead: CartOutlook | undefined;
-  #isLooking = false;
-  /** The script for which a look ahead has failed. Rendering must not repeat that look. */
-  #failedScript: string | undefined;
-  /** Whether the run is to play on to its rest, once its outlook is there. */
-  #isFollowing = false;
+  readonly #ahead: LookAhead;
 
   constructor(private readonly app: Deps) {
     const { ui, playback } = app;
+    // Explore has its own controls for time, so a kill there starts no passage.
+    const issuer = () => (isLearn(app) ? app.actions.issuer : 'script');
+    this.#ahead = new LookAhead(app, issuer, () => {
+      if (this.#start === 'on-outlook') this.#play();
+    });
+    ui.detection = () =>
+      isFirstMinute(app) && isLearn(app) ? this.#ahead.loaded?.outlook.detection : undefined;
     playback.on('pause', () => {
-      this.#isPaused = true;
-      this.#isFollowing = false;
+      this.#start = 'on-press';
     });
     ui.on('opened', () => {
-      this.#isPaused = false;
-      this.#isFollowing = false;
+      this.#start = 'on-command';
+      if (isFirstMinute(app)) this.#ahead.download();
     });
     ui.on('command', () => {
-      if (this.#download === 'failed') this.#download = 'due';
-      if (isFirstMinute(app)) this.#loadAccount();
-      if (isFirstMinute(app) && !this.#isPaused && !playback.player.playing) this.#play();
+      if (!isFirstMinute(app)) return;
+      this.#ahead.retry();
+      this.#ahead.download();
+      if (this.#start !== 'on-press' && !playback.player.playing) this.#play();
     });
     ui.on('queued', () => {
       this.#hasQueued = true;
@@ -70,116 +71,113 @@ export class FirstMinute {
     });
   }
 
-  /** Does what the main button offers. */
+  /** Does what the main button offers. A clicker never waits, so it skips a passage that is playing. */
   next = (): void => {
-    const { run, ui, playback, actions } = this.app;
-    if (!run.snap || this.#sending || playback.beats.isGoing) return;
-    this.#isPaused = false;
-    const { action } = narrate(run, run.snap, this.#ahead?.current);
-    if (!action) return;
-    if ('command' in action) this.#send(actions.actAtOnce(commandsOf(action)));
-    else if (action.do === 'start-lessons') ui.guard(ui.go(toLesson(1)));
-    else this.#play();
+    if (this.#sending) return;
+    if (!this.app.playback.beats.isGoing) this.#perform(this.#narration?.action);
+    else this.#skip();
   };
 
   /** Pauses what is playing, or continues what was paused. */
   toggle = (): void => {
     const { ui, playback } = this.app;
     if (this.#isPlaying) {
-      this.#isFollowing = false;
+      if (this.#start === 'on-outlook') this.#start = 'on-command';
       ui.guard(Promise.resolve(this.#sending).then(() => playback.hold()));
     } else this.#play();
   };
 
-  get #isPlaying(): boolean {
-    // A look ahead alone must not take the main button from under a click.
-    const isAboutTo = this.#isLooking && this.#isFollowing && this.#hasWork;
-    return this.#sending !== undefined || isAboutTo || isMoving(this.app.playback);
-  }
-
-  get #hasWork(): boolean {
-    const { run } = this.app;
-    const narration = run.snap && narrate(run, run.snap, this.#ahead?.current);
-    return narration?.action?.do === 'continue';
-  }
-
   template(): TemplateResult | typeof nothing {
-    const { run } = this.app;
-    if (!run.snap) return nothing;
-    const outlook = this.#ahead?.current;
+    const { run, ui } = this.app;
+    const narration = this.#narration;
+    if (!narration) return nothing;
     // A run may also come from a reload, a link or a rewind.
-    if (!outlook && run.acted && run.kept) this.#lookAhead();
-    const { statement, action } = narrate(run, run.snap, outlook);
+    if (!this.#ahead.loaded?.outlook.current && run.acted && run.kept) this.#ahead.look();
+    const { statement, action } = narration;
     const isLoading = this.#hasQueued && !run.kept;
-    const caption = isLoading
-      ? LOADING
-      : sentenceOf(statement, outlook ? this.#accountOf : this.#awaitAccount);
-    const isAccount = !isLoading && statement.is === 'account';
+    const caption = isLoading ? LOADING : this.#sentenceOf(statement);
     const isBusy = isLoading || this.#isPlaying;
-    const again = this.app.ui.link({
-      subject: { kind: 'first-minute' },
-      layout: 'learn',
-      isFresh: true,
-    });
+    const again = ui.link({ subject: { kind: 'first-minute' }, layout: 'learn', isFresh: true });
     const label = action && labelOf(action);
     const main = mainButton(isBusy ? { pause: this.toggle } : { label, act: this.next });
     const isOver = action?.do === 'start-lessons' && !isBusy;
-    const hasMain = (isBusy || label) && !(isOver && this.app.ui.excerpt);
-    return html`<p class="caption" data-announce data-testid="caption"
-      >${isAccount ? html`<span>${withNodeTags(run, tied(caption))}</span>` : tied(caption)}</p>
-      <div class="buttons ${isOver && hasMain ? 'paths' : ''}">
+    const hasMain = (isBusy || label) && !(isOver && ui.excerpt);
+    const skip = html`<button class="quiet skip" @click=${this.#onSkip}>Skip</button>`;
+    const waysBack = isBusy || action?.do === 'continue' ? [] : this.#waysBack(narration);
+    return html`${isBusy ? this.#speedNote() : nothing}<p class="caption" data-announce data-testid="caption"
+      ><span>${withDiscs(run, tied(caption))}</span></p>
+      <div class="buttons ${(isOver && hasMain) || waysBack.length > 1 ? 'paths' : ''}">
+        ${statement.is === 'gossiping' ? skip : nothing}
         ${run.acted ? html`<button class="quiet" @click=${again}>Start over</button>` : nothing}
-        ${isOver ? this.#whatIf() : nothing}
+        ${waysBack} ${isOver ? this.#whatIf() : nothing}
         ${isOver && hasMain ? this.#article() : nothing} ${hasMain ? main : nothing}
         ${isOver && hasMain ? this.#explore() : nothing}
       </div>`;
   }
 
-  #loadAccount(): void {
-    const { ui } = this.app;
-    if (this.#download !== 'due') return;
-    this.#download = 'requested';
-    const load = async (): Promise<void> => {
-      const { accountOf, CartOutlook } = await import('./later');
-      this.#accountOf = accountOf;
-      this.#ahead = new CartOutlook(this.app);
-      if (this.#isFollowing) this.#play();
-      ui.changed();
-    };
-    load().catch(() => {
-      this.#download = 'failed';
-      ui.changed();
-    });
+  get #narration(): Narration | undefined {
+    const { run } = this.app;
+    if (!run.snap) return undefined;
+    return this.#ahead.loaded?.outlook.narration(run.snap) ?? narrate(run, run.snap);
   }
 
-  #lookAhead(): void {
+  get #hasWork(): boolean {
+    return this.#narration?.action?.do === 'continue';
+  }
+
+  get #isPlaying(): boolean {
+    // A look ahead alone must not take the main button from under a click.
+    const isAboutTo = this.#ahead.state === 'looking' && this.#start === 'on-outlook';
+    return (
+      this.#sending !== undefined || (isAboutTo && this.#hasWork) || isMoving(this.app.playback)
+    );
+  }
+
+  #speedNote(): TemplateResult | typeof nothing {
+    const passage = this.#ahead.loaded?.outlook.passage;
+    if (!passage) return nothing;
+    return html`<small class="skipped-time">Sped up ${passage.speed.toFixed(1)}×</small>`;
+  }
+
+  #sentenceOf(statement: Statement): string {
+    if (statement.is === 'placement') return placementOf(statement.n);
+    const { later, outlook } = this.#ahead.loaded ?? {};
+    // An account tells what will follow, so it needs the look ahead.
+    if (later && (outlook?.current || statement.is !== 'account'))
+      return later.markedSentenceOf(statement);
+    this.#ahead.look();
+    return this.#ahead.state === 'download-failed' ? notLoaded('The explanation') : 'One moment…';
+  }
+
+  /** A what-if has a main button of its own. These end its fault, and lead on to the course. */
+  #waysBack({ statement, action }: Narration): TemplateResult[] {
     const { run, ui } = this.app;
-    this.#loadAccount();
-    if (!this.#ahead || this.#isLooking || this.#failedScript === run.kept) return;
-    this.#isLooking = true;
-    const look = async (ahead: CartOutlook): Promise<void> => {
-      try {
-        await ahead.update();
-        if (this.#isFollowing) this.#play();
-      } catch (error) {
-        this.#failedScript = run.kept;
-        throw error;
-      } finally {
-        this.#isLooking = false;
-        ui.changed();
-      }
-    };
-    ui.guard(look(this.#ahead));
+    if (!run.snap) return [];
+    const hasEnded = Boolean(run.snap.state.counters.hints_delivered);
+    const isWhatIf = hasEnded || statement.is === 'account';
+    const [node, ...others] = new Cart(run, run.snap).nodes('crashed');
+    const ways: Action[] = [];
+    if (isWhatIf && node && action?.do !== 'restart') {
+      const further = others.map((other) => ({ restart: { node: other } }));
+      ways.push({ do: 'restart', node, command: { restart: { node } }, further });
+    }
+    if (hasEnded && action?.do !== 'start-lessons' && !ui.excerpt)
+      ways.push({ do: 'start-lessons' });
+    return ways.map(
+      (way) =>
+        html`<button class="btn" @click=${() => this.#perform(way)}>${labelOf(way)}</button>`,
+    );
   }
 
   #whatIf(): TemplateResult | typeof nothing {
     const { run } = this.app;
     const cart = run.snap && new Cart(run, run.snap);
     const node = cart?.coordinator(cart.nodes('up'));
-    if (!node) return nothing;
+    const later = this.#ahead.loaded?.later;
+    if (!node || !later) return nothing;
     const start = (): void => {
-      this.#isPaused = false;
-      this.#send(import('./what-if').then((it) => it.killDuringWrite(this.app, node)));
+      this.#start = 'on-command';
+      this.#send(later.killDuringWrite(this.app, node));
       this.app.ui.changed();
     };
     return html`<button class="btn" @click=${start}>What if ${node} dies during a write?</button>`;
@@ -194,14 +192,38 @@ export class FirstMinute {
     return html`<button class="go" @click=${this.app.ui.link(TO_SHOP)}>Explore a shop</button>`;
   }
 
+  #perform(action: Action | undefined): void {
+    const { ui, actions } = this.app;
+    if (!action || this.#sending) return;
+    this.#start = 'on-command';
+    if ('command' in action) this.#send(actions.actAtOnce(commandsOf(action)));
+    else if (action.do === 'start-lessons') ui.guard(ui.go(toLesson(1)));
+    else this.#play();
+  }
+
+  /** The button is about to go, so the main button takes the focus. */
+  #onSkip = ({ currentTarget }: Event): void => {
+    (currentTarget as Element).parentElement?.querySelector<HTMLElement>('.go')?.focus();
+    this.#skip();
+  };
+
+  #skip(): void {
+    const { ui, playback } = this.app;
+    const passage = this.#ahead.loaded?.outlook.passage;
+    if (passage) ui.guard(playback.hold().then(() => playback.goTo(passage.to_ms)));
+  }
+
   #play(): void {
     const { ui, session, playback } = this.app;
-    this.#isFollowing = !this.#ahead?.current;
-    this.#failedScript = undefined;
-    const isWorking = (): boolean => (this.#ahead ? !this.#ahead.isAtRest : this.#hasWork);
-    const find = () => this.#ahead?.nextBeat() ?? session.ask('beat', {});
-    if (this.#ahead && this.#isFollowing) this.#lookAhead();
-    else ui.guard(playback.beats.goWhile(isWorking, find));
+    const outlook = (): CartOutlook | undefined => this.#ahead.loaded?.outlook;
+    this.#start = outlook()?.current ? 'on-command' : 'on-outlook';
+    // Until the download has ended, the run plays the work that the page can see.
+    const isWorking = (): boolean => (outlook() ? !outlook()?.isAtRest : this.#hasWork);
+    const find = () => outlook()?.nextBeat() ?? session.ask('beat', {});
+    if (outlook() && this.#start === 'on-outlook') {
+      this.#ahead.retry();
+      this.#ahead.look();
+    } else ui.guard(playback.beats.goWhile(isWorking, find));
   }
 
   #send(commands: Promise<void>): void {

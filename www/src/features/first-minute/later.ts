@@ -1,4 +1,5 @@
-/** What the first minute needs only after its first command. */
+/** What the first minute needs only after its first screen. */
 
-export { accountOf } from '../../account/account';
 export { CartOutlook } from '../../narrator/cart-outlook';
+export { markedSentenceOf } from '../../narrator/sentences';
+export { killDuringWrite } from './what-if';

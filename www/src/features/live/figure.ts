@@ -9,6 +9,7 @@ import type { Point } from '../../ui/ring/geometry';
 import type { OpenCount } from '../../ui/ring/side-panels';
 import type { LiveGeometry } from '../../ui/ring/sockets';
 import type { NodeAction } from '../../ui/view';
+import { detectionOf } from './narration';
 import { recordingLabelPlace } from './recording-words';
 
 export class LiveFigure extends RingFigure {
@@ -21,6 +22,7 @@ export class LiveFigure extends RingFigure {
     private readonly followWrite: (via: number[]) => void,
   ) {
     super(ring, host, actions);
+    ring.ui.detection = () => detectionOf(ring);
   }
 
   protected override get isOverview(): boolean {

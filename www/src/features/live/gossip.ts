@@ -1,8 +1,8 @@
 /** Presents a live ring to the picture of gossip, and remembers the changes that it can replay. */
 
+import { faultsOf } from '../../live/observing/faults';
 import { GossipLogs } from '../../live/observing/gossip-logs';
 import type { GossipRecording } from '../../live/observing/gossip-recording';
-import { partitionOf } from '../../live/observing/members';
 import { channelsOf } from '../../live/observing/transports';
 import type { LiveRing } from '../../live/ring';
 import {
@@ -71,19 +71,14 @@ export class LiveGossip implements GossipRing {
       };
     }
     this.#reportedAt = Math.max(0, ...members.map(({ observed }) => observed?.reportedAt ?? 0));
-    const [from = [], to = []] = partitionOf(members)?.sides ?? [];
-    // A killed node that is starting again does not report for a moment.
-    const wasKilled = (id: number) => this.#faults.at(-1)?.down[id] === 'crashed';
-    const down = members.flatMap(({ id, state }) =>
-      state === 'up' ? [] : [[id, state === 'killed' || wasKilled(id) ? 'crashed' : state]],
-    );
-    const cuts = from.length > 0 ? [{ from, to, one_way: false }] : [];
-    const faults: Faults = { kind: 'faults', at_ms, cuts, down: Object.fromEntries(down) };
+    const faults = faultsOf(members, this.#faults.at(-1));
     this.#logs.onReported();
     if (areSameFaults(this.#faults.at(-1), faults)) return;
     // A kill by a key or a script was never on offer, but its node's last heartbeat may still spread.
     const recent = this.#failures().filter(({ from_ms }) => from_ms > at_ms - TOGETHER_MS);
-    const killed = members.filter(({ id, state }) => state === 'killed' && !wasKilled(id));
+    const killed = members.filter(
+      ({ id, state }) => state === 'killed' && this.#faults.at(-1)?.down[id] !== 'crashed',
+    );
     const isRecorded = [...recent, ...killed].some(({ id }) => this.#logs.has(id));
     if (killed[0] && !isRecorded) this.expectKill(killed[0].name);
     this.#logs.onFaults(faults);

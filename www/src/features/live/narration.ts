@@ -6,9 +6,11 @@ import { canHold } from '../../live/acting/ring-hold';
 import { awaitedLeaverOf, type Member } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
 import { ANN, BOB, Cart } from '../../narrator/cart';
+import { withTimeouts } from '../../narrator/detection';
 import { type LiveFacts, type LiveNode, narrateLive } from '../../narrator/narrator-live';
 import { type Action, commandsOf, type Narration, type Statement } from '../../narrator/statements';
 import { CART } from '../../state/content/scenarios';
+import type { Detection } from '../../state/detection';
 import type { Versioning } from '../../state/versions';
 import { focusOf } from '../../ui/ring/focus';
 import type { Question } from './confirmations';
@@ -45,6 +47,14 @@ export const isAtWork = ({ statement, action }: Narration): boolean =>
 
 export const narrationOf = (ring: LiveRing, commands: Commands): Narration =>
   narrateLive(ring.run, factsOf(ring, commands));
+
+/** Returns the marks of failure detection for the ring's picture. */
+export function detectionOf({ detection, run, client }: LiveRing): Detection | undefined {
+  const { current } = detection;
+  return current && run.snap
+    ? withTimeouts(current, new Cart(run, run.snap, client.requests))
+    : undefined;
+}
 
 export async function perform(ring: LiveRing, commands: Commands, action: Action): Promise<void> {
   if ('command' in action) {
@@ -124,6 +134,7 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
       (replay.isBusyWith(shown.id) || holding?.op === last),
     disturbance: disturbanceOf(ring),
     downDuringHold: holding ? [...holding.downNodes] : undefined,
+    detection: ring.detection.current,
     focus: focusOf(run, ui.selection.key),
     key: ring.key === CART ? CART : ring.key && ui.selection.key,
   };

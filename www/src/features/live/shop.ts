@@ -1,13 +1,13 @@
 /** Presents a live ring to the shop's screen, as `shell/simulated-shop.ts` does a simulated one. */
 
 import { html, nothing } from 'lit';
-import { accountOf } from '../../account/account';
 import type { Command } from '../../engine/actions';
 import type { Commands } from '../../live/acting/commands';
 import { EXPIRED } from '../../live/acting/shoppers';
 import { CARTS, cartKey, isCartKey } from '../../live/observing/carts';
 import type { LiveRing } from '../../live/ring';
-import { labelOf, sentenceOf } from '../../narrator/sentences';
+import { labelOf } from '../../narrator/first-words';
+import { sentenceOf } from '../../narrator/sentences';
 import type { Statement } from '../../narrator/statements';
 import { FAULTS } from '../../state/faults';
 import { remediesFor } from '../../state/remedies';
@@ -161,21 +161,17 @@ export class LiveShop implements ShopRing {
     if (action && (statement.is === 'not-started' || statement.is === 'removal-waits')) {
       const act = () => this.ring.ui.guard(perform(this.ring, this.commands, action));
       const offer = { label: labelOf(action), act };
-      return (
-        this.#stuckStart() ?? { text: sentenceOf(statement, accountOf), offer, aside: nothing }
-      );
+      return this.#stuckStart() ?? { text: sentenceOf(statement), offer, aside: nothing };
     }
     if (statement.is === 'starting') {
       const aside = startBar(this.ring.startProgress);
-      return (
-        this.#stuckStart() ?? { text: sentenceOf(statement, accountOf), waiting: 'Waiting…', aside }
-      );
+      return this.#stuckStart() ?? { text: sentenceOf(statement), waiting: 'Waiting…', aside };
     }
     if (!OVERRULING.includes(statement.is)) return this.#powerCuts.move() ?? this.#stuckStart();
     const { startOver: act } = this;
     const [offer = act && { label: 'Start over', act }] =
       statement.is === 'no-ring' ? this.repairs() : [];
-    return { text: sentenceOf(statement, accountOf), offer, waiting: 'Waiting…', aside: nothing };
+    return { text: sentenceOf(statement), offer, waiting: 'Waiting…', aside: nothing };
   }
 
   #stuckStart(): Prompt | undefined {

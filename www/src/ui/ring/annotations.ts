@@ -11,7 +11,7 @@ import { SMALL_RING, tintOf } from '../tint';
 import { drawClientEdge, drawCount, drawEdge, drawQuorum, edgeCurve, onRingOf } from './activity';
 import { clientSpots, isCutOff, seated, sideSpots, withNode, zoneSpots } from './clients';
 import { type Focus, focusOf, quorumOf } from './focus';
-import { type Geometry, hasWords, isShown, nodeAt, ORIGIN, split } from './geometry';
+import { type Geometry, hasWords, isShown, nodeAt, ORIGIN, type Point, split } from './geometry';
 import { drawExchanges, drawNews } from './gossip';
 import { keyAt } from './key';
 import { drawLabel, type Label, type Style, type Typeset, typeset } from './label';
@@ -53,7 +53,7 @@ function fontSize(g: Geometry, scale = g.textScale): number {
 }
 
 /** The font size inside the ring, where enlarged text must leave room for the cards. */
-const centreSize = (g: Geometry): number =>
+export const centreSize = (g: Geometry): number =>
   Math.min(fontSize(g), Math.max(fontSize(g, 1), g.orbit / 9));
 
 /** Returns the room that the count in the centre takes in Learn, or null if there is none. */
@@ -64,6 +64,12 @@ export function centreBox(app: Deps, g: Geometry, view: KeyView | null): Box | n
   if (news) return boxAround({ x: 0, y: size * 0.4 }, { width: size * 7, height: size * 3.6 });
   const quorum = { width: size * 4.6, height: size * 3.5 };
   return op?.coordinator ? boxAround({ x: 0, y: size * 0.25 }, quorum) : null;
+}
+
+/** Returns the room that labels leave to whatever stands in the centre of a ring. */
+export function centreRoom(g: Geometry, { x, y }: Point = ORIGIN): Box {
+  const size = centreSize(g);
+  return boxAround({ x, y: y + size * 0.3 }, { width: size * 6.5, height: size * 4 });
 }
 
 const newsSize = (g: Geometry): number => Math.max(centreSize(g), g.s / 17);
@@ -80,8 +86,7 @@ export function annotations(
   const transfers = g.isSmall ? transfersIn(app, focus) : null;
   const size = centreSize(g);
   // The centre is always reserved, so that labels do not move when it fills.
-  for (const { x, y } of g.split?.centres ?? [ORIGIN])
-    taken.push(boxAround({ x, y: y + size * 0.3 }, { width: size * 6.5, height: size * 4 }));
+  for (const centre of g.split?.centres ?? [ORIGIN]) taken.push(centreRoom(g, centre));
   if (g.isSmall) taken.push(...pathBoxes(g, app.ui?.spotlight));
   const hasLabels = mayLabel && g.isSmall && (g.plain || hasWords(g));
   // In Explore, screen readers get the same data from the inspector and the tables.

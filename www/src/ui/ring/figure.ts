@@ -23,6 +23,7 @@ import { drawBeliefs } from './beliefs';
 import { RANKS } from './crowd';
 import { drawCuts } from './cuts';
 import { describeRing } from './description';
+import type { DetectionLayer, detectionLayer } from './detection';
 import { drawStacks, holdersOutside, type Stack, stacksOf } from './extras';
 import {
   cardHeadroom,
@@ -78,6 +79,8 @@ export class RingFigure {
   #measured: Geometry | null = null;
   /** Only a shop or a story needs it. It is null while it loads. */
   #loadedLayer?: ShopLayer | null;
+  /** Only Ann's cart needs it. It is null while it loads. */
+  #drawDetection?: typeof detectionLayer | null;
 
   /** `actions` returns the menu of a clicked node. */
   constructor(app: Deps, host: HTMLElement, actions: (node: string) => NodeAction[]) {
@@ -245,6 +248,19 @@ export class RingFigure {
     return this.#loadedLayer;
   }
 
+  #detection(g: Geometry): DetectionLayer | undefined {
+    const { run, ui } = this.#app;
+    const detection = this.isOverview ? undefined : ui.detection();
+    if (detection && this.#drawDetection === undefined) {
+      this.#drawDetection = null;
+      import('./detection').then(({ detectionLayer }) => {
+        this.#drawDetection = detectionLayer;
+        ui.changed();
+      }, ui.say);
+    }
+    return detection && this.#drawDetection?.(g, run, detection);
+  }
+
   protected get shop(): ShopLayer | null | undefined {
     return this.isOverview ? this.#layer : null;
   }
@@ -315,7 +331,9 @@ export class RingFigure {
     const { run, ui } = this.#app;
     const stacks = isOverview ? [] : this.#stacks();
     const numbers = isOverview ? [] : tokenNumbers(g, ring, view, stacks, run.labels);
+    const detection = this.#detection(g);
     const taken = [
+      ...(detection?.boxes ?? []),
       ...(isOverview ? (shop?.obstacles(g, view) ?? []) : zoneBoxes(g, ring)),
       ...numbers,
       ...this.obstacles(g, beliefs),
@@ -330,6 +348,7 @@ export class RingFigure {
       isOverview && snap.health && !view
         ? nothing
         : annotations(this.#app, g, view, taken, this.hasLabels),
+      detection?.drawing,
       shop?.aboveNodes(g, view),
     ];
     // Questions ask about numbered positions, so those are also spoken.

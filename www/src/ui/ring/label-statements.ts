@@ -13,7 +13,8 @@ export interface CopyStatement {
   node: number;
   role:
     | { is: 'replica'; place: number }
-    | { is: 'hint'; owners: string[] }
+    /** The card shows the hints for `owners`. The node also keeps an older version for each of `older`. */
+    | { is: 'hint'; owners: string[]; older: string[] }
     | { is: 'copy' | 'fallback node' };
   state: 'unknown' | 'missing' | 'stale' | 'concurrent' | 'current';
   versions: Version[];
@@ -82,9 +83,10 @@ export function copyStatements(
     const held = withoutOlderHints(all, view);
     const distinct = new Map(held.flatMap((one) => one.versions).map((v) => [nameOf(v), v]));
     const versions = [...distinct.values()];
-    const owners = held
-      .flatMap((one) => one.hint_for ?? [])
-      .map((i) => run.nodeName(i) || 'a former member');
+    const ownersOf = (copies: Holder[]): string[] =>
+      copies.flatMap((one) => one.hint_for ?? []).map((i) => run.nodeName(i) || 'a former member');
+    const owners = ownersOf(held);
+    const older = ownersOf(all.filter((one) => !held.includes(one)));
     const place = view.walk.find((step) => step.node === node)?.place ?? Infinity;
     const other = { is: held.length > 0 ? 'copy' : 'fallback node' } as const;
     const replica = place <= n ? ({ is: 'replica', place } as const) : other;
@@ -96,7 +98,7 @@ export function copyStatements(
     ];
     return {
       node,
-      role: owners.length > 0 ? { is: 'hint', owners } : replica,
+      role: owners.length > 0 ? { is: 'hint', owners, older } : replica,
       state: live?.unreported.includes(node) ? 'unknown' : freshness(versions, view),
       versions,
       isDown,

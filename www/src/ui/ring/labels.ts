@@ -105,6 +105,9 @@ function roleText({ role }: CopyStatement, isNumbered: boolean): string {
   return role.is === 'replica' && isNumbered ? `replica ${role.place}` : role.is;
 }
 
+const olderHints = ({ role }: CopyStatement): string =>
+  role.is === 'hint' && role.older.length > 0 ? `older hint for ${role.older.join(', ')}` : '';
+
 function lossText({ loss }: CopyStatement): string {
   if (!loss) return '';
   return loss.is === 'buffer' ? '✕ lost from memory' : `✕ lost: ${readable(loss.write.value)}`;
@@ -155,6 +158,7 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
           : isShop(run) && isShopCart(view.key)
             ? cartLines(versions, clocks)
             : valueLines(versions, clocks)),
+        ...remark(olderHints(copy)),
         ...remark(medium ? { memory: '◌ only in memory', disk: '● on disk' }[medium] : ''),
         ...remark(copy.hasLostDisk ? '✕ its disk failed' : ''),
         ...remark(copy.isRestored ? 'was restored from a backup' : ''),

@@ -1,0 +1,180 @@
+/**
+ * Records failure detection in the first minute. A copy of the run goes ahead, so the record also
+ * tells when every node will suspect the one that was killed, and when each will trust it again.
+ */
+
+import { ROUNDING_MS } from '../engine/actions';
+import type { Snapshot } from '../engine/protocol';
+import type { GossipRules, GossipTrace } from '../engine/types';
+import { CART } from '../state/content/scenarios';
+import {
+  byInterest,
+  type Detection,
+  EXCHANGE_MS,
+  type Followed,
+  isSuspectedByAll,
+  limitOf,
+  type Outage,
+  opinionOf,
+} from '../state/detection';
+import { Knowledge } from '../state/gossip-knowledge';
+import { AHEAD_MS, type Engine } from '../state/outlook/outlook';
+import type { RunView } from '../state/run-store';
+import { entriesOf, type GossipEntry } from '../state/shop/gossip';
+import { Cart } from './cart';
+
+/** The record reaches back this far from a node's return, or else from the present. */
+const BEHIND_MS = 30_000;
+/** A command takes effect this long after the moment at which it is issued. */
+const COMMAND_MS = 0.1;
+/** The news of a return is drawn for this long, which plays slowly. */
+const ARRIVAL_MS = 10;
+
+interface Kill extends Outage {
+  hasLostDisk: boolean;
+}
+
+interface Track extends Kill {
+  entries: GossipEntry[];
+  rules: GossipRules;
+}
+
+/** The time from a kill until every running node suspects its victim. */
+export interface Passage {
+  node: string;
+  hasLostDisk: boolean;
+  from_ms: number;
+  to_ms: number;
+}
+
+/** Returns each node's latest outage, since the last kill that found all nodes up. */
+function outagesIn({ actions, now }: Snapshot): Kill[] {
+  const outages = new Map<string, Kill>();
+  for (const { kind, nodes, from_ms, to_ms = Infinity } of actions) {
+    if (kind !== 'kill' && kind !== 'erase') continue;
+    if ([...outages.values()].every((it) => (it.to_ms ?? Infinity) <= from_ms)) outages.clear();
+    const outage = { from_ms, to_ms: to_ms <= now ? to_ms : undefined };
+    for (const name of nodes) outages.set(name, { ...outage, name, hasLostDisk: kind === 'erase' });
+  }
+  return [...outages.values()].filter(({ to_ms = now }) => now - to_ms < AHEAD_MS);
+}
+
+/**
+ * Returns the latest move, if that was the kill of one node between two requests, which a passage
+ * follows. The kill of a second replica has none, so that the next write meets a timeout.
+ */
+export function passageKill(run: RunView, cart: Cart): Kill | undefined {
+  const { actions, ops, ring } = cart.snap;
+  const [kill] = byInterest(outagesIn(cart.snap), cart.replicas);
+  if (!kill || kill.to_ms !== undefined || run.settings.failure_detection === 'local')
+    return undefined;
+  const moves = [...actions.map((it) => it.from_ms), ...ops.map((it) => it.started_ms)];
+  const isLatest = moves.filter((at_ms) => at_ms >= kill.from_ms).length === 1;
+  const isOnlyFault =
+    cart.replicas.every((replica) => replica === kill.name || cart.isUp(replica)) &&
+    cart.nodes('paused').length === 0 &&
+    !ring.cuts?.length;
+  return isLatest && isOnlyFault && !hitsRequest(kill, cart) ? kill : undefined;
+}
+
+export class CartGossip {
+  private constructor(
+    private readonly run: RunView,
+    private readonly tracks: readonly Track[],
+    /** The end of the record. */
+    private readonly to_ms: number,
+  ) {}
+
+  static async record(run: RunView, session: Engine): Promise<CartGossip> {
+    const { snap, frame } = run;
+    const now = frame.now;
+    const to_ms = Math.min(frame.until, now + AHEAD_MS);
+    const outages = snap ? byInterest(outagesIn(snap), new Cart(run, snap).replicas) : [];
+    const tracks: Track[] = [];
+    for (const outage of outages) {
+      const from_ms = Math.max(outage.from_ms, (outage.to_ms ?? now) - BEHIND_MS);
+      const start = ['traceGossip', run.nodeIndex(outage.name), from_ms] as const;
+      let progress = await session.ask('replay', { slot: 'outlook', start: [...start], to_ms });
+      while (progress.result === undefined)
+        progress = await session.ask('replay', { slot: 'outlook', to_ms });
+      const trace = progress.result as GossipTrace | null;
+      if (trace)
+        tracks.push({ ...outage, entries: entriesOf(trace, frame.nodes), rules: trace.rules });
+    }
+    return new CartGossip(run, tracks, to_ms);
+  }
+
+  /** Returns what the nodes know at the time of the cart's snapshot. */
+  at(cart: Cart): Detection {
+    const { now } = cart.snap;
+    const tracks = now <= this.to_ms ? this.tracks : [];
+    const followed = tracks.map((track) => this.#followed(track, cart));
+    const [first] = followed;
+    const limit_ms = limitOf(tracks[0]?.rules);
+    const [track] = tracks;
+    const isAgeing = track && first?.isDown && limit_ms && hasTimePassed(track, now);
+    const isSilent = isAgeing && !isSuspectedByAll(first) && !hitsRequest(track, cart);
+    const exchanges = this.run.marks
+      .filter(({ kind, at_ms }) => kind === 'gossip' && now - at_ms < EXCHANGE_MS)
+      .map(({ node = -1, peer = -1, at_ms }) => ({
+        from: this.run.nodeName(node),
+        to: this.run.nodeName(peer),
+        age_ms: now - at_ms,
+      }));
+    const silent = isSilent ? first : undefined;
+    return { followed, silent, limit_ms, exchanges, recent_ms: now - ARRIVAL_MS + ROUNDING_MS };
+  }
+
+  /** Returns the passage that follows the latest move, if it has one, and that ends within the record. */
+  passage(cart: Cart): Passage | undefined {
+    const kill = passageKill(this.run, cart);
+    const [track] = this.tracks;
+    if (!kill || track?.name !== kill.name || !limitOf(track.rules)) return undefined;
+    const { name, hasLostDisk, from_ms } = kill;
+    const knowledge = new Knowledge(this.run.nodeIndex(name));
+    const running = cart.nodes('up').map((node) => this.run.nodeIndex(node));
+    const last = track.entries.find((entry) => {
+      knowledge.apply(entry);
+      return running.length > 0 && running.every((node) => knowledge.suspicions.has(node));
+    });
+    return last && { node: name, hasLostDisk, from_ms, to_ms: last.at_ms + COMMAND_MS };
+  }
+
+  /** Returns the spans in which the news of a return is drawn arriving, once at each node. */
+  get arrivals(): [number, number][] {
+    return this.tracks.flatMap(({ entries, to_ms = Infinity }) => {
+      const trusts = entries.filter(({ kind, at_ms }) => kind === 'trust' && at_ms >= to_ms);
+      const nodeOf = (entry: GossipEntry) => entry.kind !== 'faults' && entry.node;
+      return trusts
+        .filter((one) => one === trusts.find((other) => nodeOf(other) === nodeOf(one)))
+        .map(({ at_ms }): [number, number] => [at_ms, at_ms + ARRIVAL_MS]);
+    });
+  }
+
+  #followed({ name, from_ms, to_ms, entries }: Track, cart: Cart): Followed {
+    const { run } = this;
+    const { now } = cart.snap;
+    const about = run.nodeIndex(name);
+    const knowledge = new Knowledge(about);
+    for (const entry of entries) if (entry.at_ms <= now + ROUNDING_MS) knowledge.apply(entry);
+    const nameOf = (node: number): string => run.nodeName(node);
+    const reading = { knowledge, from_ms, nameOf, ageOf: (at_ms: number) => now - at_ms };
+    const opinions = cart
+      .nodes('up')
+      .filter((node) => node !== name)
+      .map((node) => opinionOf(run.nodeIndex(node), reading));
+    const holders = run.marks.flatMap(({ kind, key, peer, node = -1, at_ms }) =>
+      kind === 'hint-delivered' && key === CART && peer === about && at_ms >= (to_ms ?? Infinity)
+        ? nameOf(node)
+        : [],
+    );
+    const isDown = !cart.isUp(name);
+    return { name, isDown, recorded_ms: now, opinions, deliveredBy: [...new Set(holders)] };
+  }
+}
+
+export const hasTimePassed = ({ from_ms }: Pick<Outage, 'from_ms'>, now: number): boolean =>
+  now > from_ms + COMMAND_MS;
+
+const hitsRequest = ({ from_ms }: Outage, cart: Cart): boolean =>
+  cart.snap.ops.some((op) => op.started_ms < from_ms && cart.wasInFlight(op, from_ms));

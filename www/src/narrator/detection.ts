@@ -1,0 +1,155 @@
+/**
+ * Adds failure detection to a narration: how the nodes notice that one is down, why a write went
+ * round it, and what lets a hint go home. It keeps the plain statement if the record cannot tell.
+ */
+
+import type { Hint } from '../account/copies';
+import type { OpView } from '../engine/types';
+import {
+  type Detection,
+  type Followed,
+  isSuspectedByAll,
+  opinionIn,
+  suspectersOf,
+} from '../state/detection';
+import type { Cart } from './cart';
+import type { HintReason, Narration, Route, Statement } from './statements';
+
+/** A caption has room for the reasons of this many hints. */
+const REASONS_MAX = 2;
+
+export function withDetection(narration: Narration, cart: Cart, detection: Detection): Narration {
+  if (cart.snap.ring.cuts?.length) return narration;
+  const statement = explained(narration.statement, cart, detection);
+  return statement ? { ...narration, statement } : narration;
+}
+
+function explained(statement: Statement, cart: Cart, detection: Detection): Statement | undefined {
+  switch (statement.is) {
+    case 'killed':
+    case 'replicas-down':
+    case 'stored':
+    case 'placement':
+      return noticing(statement, cart, detection);
+    case 'coordinating':
+    case 'replicating':
+      return { ...statement, route: routeOf(cart, detection) };
+    case 'enough-replicas':
+    case 'sloppy':
+      return { ...statement, route: completedRouteOf(cart, detection) };
+    case 'handoff': {
+      const due = cart.hints.filter(({ holder, owner }) => cart.isUp(holder) && cart.isUp(owner));
+      return { ...statement, reasons: reasonsOf(due, detection) };
+    }
+    case 'handed-off':
+      return { ...statement, reasons: pastReasonsOf(detection) };
+    case 'settling':
+      return returning(detection);
+    default:
+      return undefined;
+  }
+}
+
+type Untouched = Extract<Statement, { is: 'killed' | 'replicas-down' | 'stored' | 'placement' }>;
+
+/** Tells how the others notice a failure, until Ann makes her next request. */
+function noticing(statement: Untouched, cart: Cart, detection: Detection): Statement | undefined {
+  const { limit_ms, silent } = detection;
+  const [followed] = detection.followed;
+  const hasRequest = cart.shown.some(({ started_ms }) => started_ms >= cart.faultAt);
+  if (!followed?.isDown || limit_ms === undefined || hasRequest) return undefined;
+  const isOnlyQuestion =
+    statement.is !== 'replicas-down' ||
+    (statement.nodes.length === 1 && statement.hasFallback && !statement.shortage);
+  if (!isOnlyQuestion) return undefined;
+  const node = followed.name;
+  if (!isSuspectedByAll(followed)) {
+    const { runtime, hasLostDisk } = statement.is === 'killed' ? statement : {};
+    // Simulated time stands still by now, so only real nodes are still gossiping.
+    return silent && cart.snap.live ? { is: 'gossiping', node, runtime, hasLostDisk } : undefined;
+  }
+  const timedOut = followed.opinions.flatMap((it) => (it.suspicion?.isTimeout ? it.node : []));
+  const isReplica = cart.replicas.includes(node);
+  const invitesKill = statement.is === 'stored' && statement.next === 'kill';
+  return {
+    is: 'suspected',
+    node,
+    limit_ms,
+    timedOut,
+    hasOldNews: timedOut.length < followed.opinions.length,
+    next: isReplica ? 'write' : invitesKill ? 'kill' : 'nothing',
+  };
+}
+
+/** Returns the page's own write, if the picture shows it and no fault has followed its start. */
+function latestWrite(cart: Cart): OpView | undefined {
+  const [shown] = cart.shown;
+  const [sent] = cart.sent;
+  const isSame = shown?.kind === 'put' && sent?.kind === 'put' && shown.client === sent.client;
+  return isSame && sent.via === shown.coordinator && sent.started_ms >= cart.faultAt
+    ? sent
+    : undefined;
+}
+
+/** Returns which of the replicas that are down the coordinator suspected when the write began. */
+function routeOf(cart: Cart, detection: Detection): Route | undefined {
+  const write = latestWrite(cart);
+  const coordinator = write?.via ?? '';
+  const down = cart.replicas.filter((name) => !cart.isUp(name));
+  const fallbacks = cart.nodes('up').filter((name) => !cart.replicas.includes(name));
+  const usesFallbacks = cart.snap.ring.quorum !== 'primaries' && fallbacks.length >= down.length;
+  if (!write || !cart.replicas.includes(coordinator) || !usesFallbacks) return undefined;
+  const route: Route = { coordinator, suspected: [], unsuspected: [] };
+  for (const name of down) {
+    const { recorded_ms = -Infinity } = detection.followed.find((it) => it.name === name) ?? {};
+    const opinion = opinionIn(detection, coordinator, name);
+    const since_ms = opinion?.suspicion?.at_ms ?? Infinity;
+    if (since_ms <= write.started_ms) route.suspected.push(name);
+    else if (opinion && recorded_ms >= write.started_ms) route.unsuspected.push(name);
+    else return undefined;
+  }
+  return down.length > 0 ? route : undefined;
+}
+
+/** Like `routeOf`, once a fallback node has acknowledged the write for each of those replicas. */
+function completedRouteOf(cart: Cart, detection: Detection): Route | undefined {
+  const route = routeOf(cart, detection);
+  const replaced = cart.shown[0]?.answers.filter(({ stands_in_for }) => stands_in_for) ?? [];
+  const isComplete = route && replaced.length >= route.suspected.length + route.unsuspected.length;
+  return isComplete ? route : undefined;
+}
+
+/** Adds the timeouts that the narration tells of, so that the picture shows them too. */
+export function withTimeouts(detection: Detection, cart: Cart): Detection {
+  const { coordinator = '', unsuspected = [] } = completedRouteOf(cart, detection) ?? {};
+  return { ...detection, timeouts: unsuspected.map((to) => ({ from: coordinator, to })) };
+}
+
+function reasonOf(hint: Hint, detection: Detection): HintReason | undefined {
+  const opinion = opinionIn(detection, hint.holder, hint.owner);
+  if (!opinion || opinion.isPending) return undefined;
+  if (opinion.suspicion) return { ...hint, is: 'suspected' };
+  if (!opinion.trust) return { ...hint, is: 'unsuspected' };
+  const { means, from } = opinion.trust;
+  // Any other message may be the acknowledgement of this very hint.
+  const isNews = means === 'gossip' || means === 'probe' || means === 'greeting';
+  return isNews ? { ...hint, is: 'told', means, from } : undefined;
+}
+
+const reasonsOf = (hints: readonly Hint[], detection: Detection): HintReason[] =>
+  hints.flatMap((hint) => reasonOf(hint, detection) ?? []).slice(0, REASONS_MAX);
+
+function pastReasonsOf(detection: Detection): HintReason[] {
+  const delivered = detection.followed.flatMap(({ name, deliveredBy }) =>
+    deliveredBy.map((holder) => ({ holder, owner: name })),
+  );
+  return reasonsOf(delivered, detection).filter(({ is }) => is !== 'suspected');
+}
+
+/** Tells of a node that is back, while the news of that spreads. */
+export function returning({ followed }: Detection): Statement | undefined {
+  const isDoubted = (one: Followed): boolean => suspectersOf(one).length > 0;
+  const back = followed.filter(({ isDown }) => !isDown);
+  const one = back.find(isDoubted) ?? back.find((it) => it.opinions.some(({ trust }) => trust));
+  return one && { is: 'returning', node: one.name, suspecters: suspectersOf(one) };
+}
