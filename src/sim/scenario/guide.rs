@@ -2,6 +2,7 @@
 //! what happens, so here only its form is checked.
 
 use super::format::ConfigForm;
+use super::screens::{self, Screens};
 use super::{predicates, settings};
 use crate::sim::expect::Since;
 use crate::sim::grammar::bad_input::{BadInput, plain};
@@ -18,7 +19,7 @@ use crate::sim::verbs::AnyEntryForm;
 
 pub const STEPS_MAX: usize = 30;
 /// What a person reads in one breath, and what fits on a wall.
-const SAY_WORDS: usize = 40;
+pub(super) const SAY_WORDS: usize = 40;
 const SHORT_WORDS: usize = 30;
 const QUIZ_WORDS: usize = 60;
 const WHY_WORDS: usize = 45;
@@ -26,7 +27,7 @@ const SOLUTION_MAX: usize = 50;
 pub const SPEED_MS: (f64, f64) = (0.1, 10_000.0);
 
 pub type GuideForm = Few<StepForm, 1, STEPS_MAX>;
-type Short = Words<SHORT_WORDS>;
+pub(super) type Short = Words<SHORT_WORDS>;
 
 words!(ViewWord {
     Ring = "ring",
@@ -83,6 +84,13 @@ object! {
         /// The main points of the lesson, one per line.
         recap: Option<Few<Short, 2, 5>> = default,
         table: Option<TableForm> = default,
+    } + {
+        /// What a reader can try here. A presentation omits it.
+        prompt: Short,
+        /// Screens that come before `say`, while the run waits at the step's start.
+        before: Screens,
+        /// Screens that follow once the step has ended.
+        after: Screens,
     }
 
     /// The view to show, and the node, key or operation to select in it.
@@ -113,6 +121,9 @@ object! {
         text: Short,
         /// At the end of the step this holds for exactly one of the choices.
         when: PredicateForm,
+    } + {
+        /// Why this choice is wrong. A reader who chose it sees this before `wrong`.
+        why: Words<WHY_WORDS>,
     }
 
     TaskForm, "an object with task and hint" {
@@ -302,7 +313,7 @@ impl<'s> Checker<'s> {
         if let Some(table) = &step.table {
             check_table(table).map_err(|refusal| refusal.under("table"))?;
         }
-        Ok(())
+        given.map_or(Ok(()), screens::check)
     }
 
     fn check_task(&self, task: &TaskForm) -> Result<(), BadInput> {
@@ -396,7 +407,7 @@ fn check_quiz(quiz: &QuizForm) -> Result<(), BadInput> {
     }
 }
 
-fn check_table(table: &TableForm) -> Result<(), BadInput> {
+pub(super) fn check_table(table: &TableForm) -> Result<(), BadInput> {
     let columns = table.columns.0.len();
     let mut rows = table.rows.0.iter().map(|row| row.cells.0.len()).enumerate();
     let Some((index, cells)) = rows.find(|&(_, cells)| cells != columns) else { return Ok(()) };

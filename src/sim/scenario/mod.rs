@@ -13,6 +13,7 @@ mod placement;
 mod predicates;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod schema;
+mod screens;
 pub mod script;
 pub mod settings;
 mod tokens;

@@ -53,6 +53,27 @@ pub fn guides() -> Vec<Row> {
         step(&quiz(false), "guide[0].quiz.choices", "0 right choices", "exactly one"),
         step(&format!("{}, {task}", quiz(true)), "guide[0]", "do and quiz", "only one of them"),
         step(&format!(r#"{}, "at_ms": 9"#, quiz(true)), "guide[0]", "quiz in a step", "at_ms"),
+        step(r#""before": []"#, "guide[0].before", "a list of 0", "1 to 8"),
+        step(
+            r#""after": [{ "say": "A.", "at_ms": 9 }]"#,
+            "guide[0].after[0].at_ms",
+            "at_ms",
+            "say",
+        ),
+        step(
+            r#""after": [{ "say": "A.", "table": { "columns": ["A"], "rows": [{ "cells": ["a", "b"] }] } }]"#,
+            "guide[0].after[0].table.rows[0].cells",
+            "a list of 2",
+            "a list of 1",
+        ),
+        step(
+            &ask(&format!(
+                r#"{good}, {{ "text": "So.", "when": {{ "converged": {{}} }}, "why": "" }}"#
+            )),
+            "guide[0].ask.choices[1].why",
+            "0 words",
+            "1 to 45 words",
+        ),
         step(r#""recap": ["One."]"#, "guide[0].recap", "a list of 1", "2 to 5"),
         step(r#""look": { "depth": 4 }"#, "guide[0].look.depth", "4", "0 to 3"),
         step(

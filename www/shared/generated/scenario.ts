@@ -1074,6 +1074,24 @@ export interface StepForm {
    */
   recap?: string[] | null;
   table?: TableForm | null;
+  /**
+   * What a reader can try here. A presentation omits it.
+   */
+  prompt?: string | null;
+  /**
+   * Screens that come before `say`, while the run waits at the step's start.
+   *
+   * @minItems 1
+   * @maxItems 8
+   */
+  before?: ScreenForm[] | null;
+  /**
+   * Screens that follow once the step has ended.
+   *
+   * @minItems 1
+   * @maxItems 8
+   */
+  after?: ScreenForm[] | null;
 }
 /**
  * The view to show, and the node, key or operation to select in it.
@@ -1147,6 +1165,10 @@ export interface ChoiceForm {
    */
   text: string;
   when: PredicateForm1;
+  /**
+   * Why this choice is wrong. A reader who chose it sees this before `wrong`.
+   */
+  why?: string | null;
 }
 /**
  * A condition on the state of the run. Give exactly one field.
@@ -1338,6 +1360,28 @@ export interface RowForm {
    * The number of a built-in lesson to link to.
    */
   lesson?: number | null;
+}
+/**
+ * A further text of a step, with a picture of its own or that of its step.
+ */
+export interface ScreenForm {
+  /**
+   * 1 to 40 words
+   */
+  say: string;
+  /**
+   * What a reader can try here. A presentation omits it.
+   */
+  prompt?: string | null;
+  /**
+   * The section of the paper.
+   */
+  paper?: string | null;
+  /**
+   * Replaces the step's `look` on this screen.
+   */
+  look?: LookForm | null;
+  table?: TableForm | null;
 }
 export interface SearchForm {
   /**
