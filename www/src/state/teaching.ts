@@ -64,9 +64,10 @@ export interface Teaching {
 
 /**
  * How a question changes the shop's ring. `no-hints` hides what would give a later answer away,
- * `handoff` counts nothing but hints, and `zones` names the data centres.
+ * `last-replica` also circles the carts that are on both E and F, `handoff` counts nothing but
+ * hints, and `zones` names the data centres.
  */
-export type Framing = 'no-hints' | 'handoff' | 'zones';
+export type Framing = 'no-hints' | 'last-replica' | 'handoff' | 'zones';
 
 export interface OpenDemonstration {
   /** Absent while no question is on the screen. */

@@ -43,7 +43,7 @@ test('most changes succeed only if more were saved than failed', () => {
       report: { saved_changes, outcomes: outcomes(7) },
     });
   expect(saved(7)).toBe('Most fail: 7 of 100 cart changes failed.');
-  expect(saved(8)).toMatch(/^Most succeed: Dynamo accepted 8 changes/);
+  expect(saved(8)).toMatch(/^Most succeed: Of these 100 changes, 8 succeeded with only 1 replica/);
 });
 
 test('the holders of hints are those of the story', () => {

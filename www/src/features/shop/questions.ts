@@ -15,7 +15,6 @@ import { type Framing, PATH, type QuestionId, type RunAnswer } from '../../state
 import { count, figure } from '../../state/text';
 import { elapsed } from '../../ui/shop/health-words';
 import type { ShopSituation } from '../../ui/shop/shop-ring';
-import { savedText } from './words';
 
 type Deps = Pick<App, 'run' | 'ui'>;
 
@@ -31,6 +30,8 @@ export interface Picture {
   kind: 'write' | 'merge' | 'gossip';
   /** How many steps the clicker shows, each with its own caption. The default is one, with the answer. */
   steps?: number;
+  /** Defines a term of the first caption, which it precedes. */
+  term?: string;
   bookmark(app: Deps, step: number): object;
   /** Opens the whole story at its beginning. */
   tell?(app: Deps): unknown;
@@ -115,7 +116,7 @@ function handoffText(report: HealthReport, run: App['run']): string {
 
 const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
   kill: {
-    text: 'Each dot is a cart, stored on 3 nodes. If one node dies, how many cart changes fail?',
+    text: 'Each dot is a cart, stored on 3 nodes, its replicas. If one node dies, how many cart changes fail?',
     choices: ['Fewer than 1 in 20', 'In between', 'More than 1 in 5'],
     label: 'Kill E',
     framing: WITHOUT_HINTS,
@@ -131,16 +132,21 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
     },
   },
   neighbour: {
-    text: 'If F dies too, some carts have 1 replica left, but W = 2. Do their changes fail?',
+    text: 'A change must reach 2 nodes (W = 2). If F dies too, the circled carts have 1 replica left. Do their changes fail?',
     choices: ['Most fail', 'Most succeed'],
     label: 'Kill F too',
-    framing: WITHOUT_HINTS,
+    framing: { before: 'last-replica', after: 'last-replica' },
     commands: kill.commands(['F']),
     duration_ms: 15_000,
-    answer(situation) {
-      const saved = savedText(situation);
-      const failed = `${ratio(failedChanges(situation.report.outcomes))} cart changes failed.`;
-      return { choice: saved ? 1 : 0, reason: saved || failed };
+    answer({ report: { outcomes, saved_changes: saved = 0 } }) {
+      const failed = failedChanges(outcomes);
+      if (saved <= failed.part)
+        return { choice: 0, reason: `${ratio(failed)} cart changes failed.` };
+      const stale = staleReads(outcomes).part;
+      const price =
+        stale > 0 ? ` The price: ${count(stale, 'stale read')}, which returned an old cart.` : '';
+      const reason = `Of these ${figure(failed.whole)} changes, ${figure(saved)} succeeded with only 1 replica.${price}`;
+      return { choice: 1, reason };
     },
   },
   write: {
@@ -221,7 +227,7 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
     answer: ({ report }) => costOf(report.outcomes),
   },
   majority: {
-    text: 'What would a majority quorum have cost in this partition?',
+    text: 'A majority quorum needs 2 of a cart’s own 3 replicas. What would it have cost in this partition?',
     choices: COSTS,
     label: 'Compare with Majority',
     duration_ms: 0,
@@ -242,6 +248,7 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
     picture: {
       kind: 'merge',
       steps: 2,
+      term: 'A vector clock counts each node’s writes.',
       bookmark: ({ run }, step) => ({ query: { is: 'merge' }, at_ms: run.frame.now, step }),
     },
     // The story exists only if a read has returned both versions.

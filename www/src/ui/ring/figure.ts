@@ -361,7 +361,7 @@ export class RingFigure {
       ${isOverview ? nothing : guard([g, ring.nodes], () => drawZones(g, ring))}
       ${isOverview ? shop?.belowNodes(g) : drawCuts(g, ring.cuts ?? [])}
       ${onEachRing(g, (one) => drawCuts(one, ring.clogs ?? [], 'clog'))}
-      ${snap.health && this.hasMarks && !g.split && !(ui.spotlight && view) ? this.marks.draw(g, snap.health, isOverview && view !== null) : nothing}
+      ${snap.health && this.hasMarks && !g.split && !(ui.spotlight && view) ? this.marks.draw(g, snap.health, isOverview && view !== null, shop?.circledKeys) : nothing}
       ${view && !g.onCircle && !(snap.live && isOverview) ? onEachRing(g, (one) => drawWalk(one, view, ring.n)) : nothing}
       ${nodes.map((node, i) => this.#drawNode(g, node, hit, this.tabStop === i))}
       ${drawNumbers(g, numbers)}

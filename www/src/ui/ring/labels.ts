@@ -54,7 +54,9 @@ function cartLines(
   detail?: (version: Version) => string | undefined,
 ): Line[] {
   if (versions.length === 0) return [{ kind: 'datum', text: 'nothing' }];
-  return valueLines(versions, detail).map((line) => ({
+  // Two carts of one item each would look like one cart with both.
+  const between = (version: Version) => (version === versions.at(-1) ? undefined : 'or');
+  return valueLines(versions, detail ?? between).map((line) => ({
     ...line,
     text: line.text.replaceAll(/,(?=\S)/g, ', '),
   }));

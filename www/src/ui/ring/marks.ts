@@ -53,7 +53,12 @@ export class Marks {
   #laidOutFor: { g: Geometry | null; angles: string } = { g: null, angles: '' };
 
   /** The key and the Tables view tell a screen reader the same. */
-  draw(g: Geometry, report: HealthReport, isDimmed: boolean): SVGTemplateResult {
+  draw(
+    g: Geometry,
+    report: HealthReport,
+    isDimmed: boolean,
+    circled: readonly string[] = [],
+  ): SVGTemplateResult {
     const marks = marksOf(report);
     const angles = marks.map(({ angle }) => angle);
     if (this.#laidOutFor.g !== g || this.#laidOutFor.angles !== angles.join()) {
@@ -62,11 +67,12 @@ export class Marks {
     }
     this.#marks = marks;
     const shapes = marks.map(({ state }) => MARK_OF_STATE[state]);
+    const circles = this.#places.filter((_, i) => circled.includes(marks[i]?.key ?? ''));
     return svg`<g class="marks ${isDimmed ? 'dimmed' : ''}" aria-hidden="true"
       >${STATE_MARKS.map((mark) => {
         const places = this.#places.filter((_, i) => shapes[i] === mark);
         return drawMarks(mark, places, 2.9 * sizeOf(g));
-      })}</g>`;
+      })}${circles.length > 0 ? drawMarks('selected', circles, 2.5 * sizeOf(g)) : ''}</g>`;
   }
 
   /** Returns the key whose mark is nearest to a point, or '' if none is within reach. */

@@ -114,6 +114,10 @@ export class ShopLayer {
     return this.#picture?.recovery !== undefined;
   }
 
+  get circledKeys(): readonly string[] {
+    return this.#picture?.circled ?? [];
+  }
+
   /** Whether the key has no room to name single messages. */
   get isKeyFull(): boolean {
     return this.#picture?.isFull ?? false;

@@ -73,7 +73,22 @@ export interface ShopPicture extends Omit<Activity, 'entries'> {
   hasMotion?: boolean;
   /** Those that are drawn at their holders. */
   hints: readonly HintGroup[];
+  /** The keys whose marks are circled. */
+  circled: readonly string[];
   key: KeyEntry[];
+}
+
+const hidesHints = (framing?: Framing): boolean =>
+  framing === 'no-hints' || framing === 'last-replica';
+
+/** Returns the keys that have E and F among their replicas. The shop's nodes have one token each. */
+function keysOnEAndF(run: RunView, { keys }: HealthReport): string[] {
+  const { ends, owners = [], n = 0 } = run.snap?.ring ?? {};
+  return keys.flatMap(({ key, angle }) => {
+    const first = Math.max(0, ends?.findIndex((end) => angle <= end) ?? 0);
+    const replicas = [...owners, ...owners].slice(first, first + n);
+    return ['E', 'F'].every((name) => replicas.includes(run.nodeIndex(name))) ? key : [];
+  });
 }
 
 /** One thing moves at a time: an affected request, or the ordinary ticks. */
@@ -89,11 +104,11 @@ function activityOf(
   // A rush alone is about the requests that are not served.
   const candidates = sample.filter(({ outcome }) => hasFault(run, report) || outcome === 'failed');
   // An affected request has arrows to its fallback nodes.
-  const followed = isTroubled && framing !== 'no-hints' && follower.current(run, candidates, speed);
+  const followed = isTroubled && !hidesHints(framing) && follower.current(run, candidates, speed);
   if (followed) return { followed, entries: [requestEntry(followed, isBrief)] };
   const ticks = sample.filter((request) => !isAffected(request));
   // The entry stays between two ticks, so that the key does not flicker.
-  const isQuiet = !isTroubled || framing === 'no-hints';
+  const isQuiet = !isTroubled || hidesHints(framing);
   const isServing = isQuiet && shoppersOf(run.actions)?.requests_per_second;
   const entry: KeyEntry = { marks: ['succeeded'], text: 'a request succeeded' };
   return { ticks, entries: ticks.length > 0 || isServing ? [entry] : [] };
@@ -169,7 +184,7 @@ export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing
   const subject = { report, n: run.snap?.ring.n ?? 0, noun: nounOf(run) };
   const counted = sides || (spotlight && hasCards) ? [] : stateEntries(subject, viewing.choice);
   const carts = framing === 'handoff' ? counted.map(({ count, ...entry }) => entry) : counted;
-  const hasNoHints = hasCards || framing === 'no-hints' || (hasDots && !sides && !recovery);
+  const hasNoHints = hasCards || hidesHints(framing) || (hasDots && !sides && !recovery);
   const hints = hasNoHints ? [] : report.hints;
   const sideOf = (node: number) => sides?.findIndex(({ nodes }) => nodes.includes(node));
   const areCrossing = hints.every(({ holder, target }) => sideOf(holder) !== sideOf(target));
@@ -177,11 +192,14 @@ export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing
     flights.length > 0 || (recovery !== undefined && report.health.status === 'recovering');
   const isHandoff = isRecovering && !hasDots && !sides;
   const others = areCrossing ? 'the other side' : undefined;
+  const circled = framing === 'last-replica' ? keysOnEAndF(run, report) : [];
+  const circles: KeyEntry = { marks: ['selected'], count: circled.length, text: 'on both E and F' };
   const statesOf = (isBrief: boolean) => [
     ...(isRecovering && !sides && !framing ? [runningEntry(run)] : []),
     ...(framing === 'zones' ? [zonesEntry(run)] : []),
     ...faultEntries(run, isBrief, sides && splitEntries(run, report, isBrief)),
     ...carts,
+    ...(circled.length > 0 ? [circles] : []),
     ...(hasDots ? [] : loadEntries(run)),
     ...hintEntries(run, hints, isBrief, { others, isHandoff }),
     ...(recovery ? recoveryEntries(run, recovery) : []),
@@ -208,6 +226,7 @@ export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing
   return {
     ...{ ...activity, sides, recovery, isRecovering, isFull, hasMotion },
     hints: hasMotion ? atHolders(hints, flights) : hints,
+    circled,
     number: numberOf(run, report, viewing),
     sideNumbers: isCompared && numbers?.length ? numbers : undefined,
     key: shortened(messages && !isFull ? [...key, messages] : key),
