@@ -95,7 +95,7 @@ export async function firstClick(page, { url }, link) {
 }
 
 async function lesson(page, { url }) {
-  await page.goto(`${url}?lesson=6`, { waitUntil: 'commit' });
+  await page.goto(`${url}?lesson=10&step=2`, { waitUntil: 'commit' });
   return { lesson_ms: await timeOf(page, '.step-figure[aria-busy=false] .finding') };
 }
 

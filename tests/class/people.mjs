@@ -106,13 +106,18 @@ export class Teacher extends Person {
   guide = {
     steps: STEPS,
     step: STEPS[0],
+    get shown() {
+      return this.step;
+    },
     at: 0,
+    screen: 0,
     phase: 'asked',
     jumpTarget: null,
     isLesson: true,
     isPresented: true,
     scenario: { title: 'Lesson' },
     present() {},
+    jump() {},
     choose: () => this.#show({ phase: 'over', trace: { truth: 0 } }),
   };
 

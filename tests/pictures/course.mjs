@@ -4,7 +4,7 @@ import { savePng } from './save.mjs';
 
 export const pictures = {
   preview: { query: '', record: firstMinute, height: 630 },
-  lecture: { query: '?lesson=2', record: lecture, height: 675 },
+  lecture: { query: '?lesson=2&step=2', record: lecture, height: 675 },
   practice: { query: '?practice&question=replicas.7', record: practice, height: 510 },
 };
 
@@ -26,10 +26,6 @@ async function lecture(page) {
   await speaker.setViewportSize({ width: 900, height: 660 });
   await speaker.getByRole('heading', { name: 'On the screen' }).waitFor();
   await page.bringToFront();
-  // The first press ends the step's animation, and the second leads to a question.
-  await page.keyboard.press('PageDown');
-  await button(page, 'To the end').waitFor({ state: 'hidden' });
-  await page.keyboard.press('PageDown');
   await speaker.getByText('The answer to come').waitFor();
   await savePng(page, 'presenter');
   await savePng(speaker, 'speaker');

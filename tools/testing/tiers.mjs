@@ -117,6 +117,7 @@ export const TIERS = {
       spec('lessons/class', 'without its ballot'),
       spec('lessons/class', 'a phone votes'),
       spec('lessons/class', 'follows a figure'),
+      spec('lessons/class', 'three screens'),
       spec('lessons/class-demonstration', 'a clicker puts'),
       spec('lessons/class-demonstration', 'a class of release'),
       spec('lessons/course', 'Continue resumes the step'),

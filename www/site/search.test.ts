@@ -22,6 +22,13 @@ test('four in five of the learners’ questions have their answer among the firs
   );
 });
 
+test('a search finds a later screen of a step, and links to it', () => {
+  const [{ href = '' } = {}] = search(
+    'Must Ann wait for all three replicas? The slowest would hold her up',
+  );
+  expect(href).toBe('../?lesson=1&step=3&screen=5');
+});
+
 test.each([
   ['DynamoDB', 'DynamoDB'],
   ['md5', 'MD5'],
@@ -83,7 +90,7 @@ test('every passage opens where its text is, and every step has one', () => {
   for (const { href, text } of passages) {
     const [, lesson, step] = /lesson=(\d+)&step=(\d+)/.exec(href) ?? [];
     if (lesson) {
-      steps.add(href);
+      steps.add(`${lesson}.${step}`);
       const own = JSON.stringify(LESSONS[Number(lesson) - 1]?.scenario.guide?.[Number(step) - 1]);
       expect(letters(plain(own.replaceAll('["', '"'))), href).toContain(
         letters(text.split(' · ')[0]).slice(0, 12),

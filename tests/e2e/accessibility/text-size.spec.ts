@@ -8,7 +8,7 @@ import { outOfReach } from '../support/reach';
 const sizeOf = (text: Locator): Promise<number> =>
   text.first().evaluate((it) => Number.parseFloat(getComputedStyle(it).fontSize));
 
-for (const query of ['layout=learn', 'lesson=7', 'scenario=story&layout=explore']) {
+for (const query of ['layout=learn', 'lesson=7&screen=2', 'scenario=story&layout=explore']) {
   test(`at 24 px, ?${query} has larger text and stays usable @emulated`, async ({ page }) => {
     await page.setViewportSize(LAPTOP);
     await animations(page, 'skip');

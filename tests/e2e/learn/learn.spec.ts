@@ -155,6 +155,7 @@ test('an embedded lesson has a large ring in a 740 px column', async ({ page }) 
   await page.route('**/column', (route) => route.fulfill({ contentType: 'text/html', body }));
   await animations(page, 'skip');
   await page.goto('/column');
+  await page.getByRole('button', { name: 'Next', exact: true }).click();
   await expect(label(page, 'C')).toContainText('milk');
   await expectLegible(page, 'embed');
   const dial = await page.locator('.dial').boundingBox();

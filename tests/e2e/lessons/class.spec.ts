@@ -2,11 +2,13 @@
 
 import { readFileSync } from 'node:fs';
 import { type Browser, expect, type Page } from '@playwright/test';
+import { plain, type Step } from '../../../www/src/state/content/format';
 import { violations } from '../support/accessible';
 import { release } from '../support/deployments';
 import { Gossip } from '../support/gossip';
 import { afterLeases, insecure, test, transition } from '../support/lifecycle';
 import { animations, face, Playground, preferExplore } from '../support/page';
+import { lessonNumber } from '../support/reader';
 import { shownText } from '../support/text';
 
 const LESSON = /dies at checkout/;
@@ -26,10 +28,20 @@ async function openWall(page: Page): Promise<string> {
   await animations(page, 'skip');
   await page.getByRole('button', { name: LESSON }).click();
   const lesson = page.getByRole('region', { name: 'Lesson' });
-  await expect(lesson.getByRole('button', { name: 'Next', exact: true })).toBeVisible();
+  for (const text of ['First, a good day.', 'its own counts as one']) {
+    await lesson.getByRole('button', { name: 'Next', exact: true }).press('Enter');
+    await expect(lesson).toContainText(text);
+  }
   await animations(page, 'play');
   await page.getByRole('button', { name: 'Class', exact: true }).click();
   return `http://${await page.locator('.wayin .address').textContent()}`;
+}
+
+/** One press hides the code, and the next leads to the question of the second step. */
+async function toQuestion(page: Page): Promise<void> {
+  await page.keyboard.press('PageDown');
+  await expect(page.locator('.wayin')).toBeHidden();
+  await page.keyboard.press('PageDown');
 }
 
 async function openPhone(browser: Browser, link: string): Promise<Page> {
@@ -54,13 +66,83 @@ async function agree(pages: Page[]): Promise<void> {
 }
 
 const phones = { tag: '@emulated' };
+
+test(
+  'a phone and the speaker’s window follow a step’s three screens',
+  phones,
+  async ({ page, browser }) => {
+    const { before: [first] = [], after: [last] = [], ...own } = lessonNumber(3).guide[0] as Step;
+    const [intro, question, outro] = [first, own, last].map((one) => plain(one?.say ?? '?'));
+    await animations(page, 'skip');
+    await page.goto(`${url}?lesson=3`);
+    await page.getByRole('button', { name: 'Class', exact: true }).click();
+    const link = `http://${await page.locator('.wayin .address').textContent()}`;
+    const phone = await openPhone(browser, link);
+    await expect(shownText(phone, 'You are K1.')).toBeVisible(soon);
+    await page.keyboard.press('PageDown');
+    await expect(page.locator('.wayin')).toBeHidden();
+    const [speaker] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('s')]);
+    const answers = phone.getByRole('list', { name: 'Answers to choose from' });
+    const allShow = async (text = '', cartOnC = '', onPhone = text) => {
+      await expect(page.locator('.lesson .told')).toContainText(text, soon);
+      await expect(phone.locator('.app')).toContainText(onPhone, soon);
+      await expect(speaker.getByRole('region', { name: 'On the screen' })).toContainText(text);
+      for (const one of [page, phone])
+        await expect(one.locator('.label.stored[data-of=C] .datum')).toHaveText(cartOnC, soon);
+    };
+
+    await allShow(intro, 'milk');
+    await expect(answers).toBeHidden();
+    await expect(speaker.getByRole('region', { name: 'Next' })).toContainText(question ?? '');
+    await page.keyboard.press('PageDown');
+    await answers.getByRole('button', { name: /A and B compare/ }).click();
+    await expect(shownText(page, '1 of 1 voted')).toBeVisible(soon);
+    await speaker.keyboard.press('PageDown');
+    await expect(page.getByRole('button', { name: /compare.*1 vote\b/ })).toBeVisible(soon);
+    await speaker.keyboard.press('PageDown');
+    await expect(page.locator('.why2')).toContainText('Not quite. Replicas do compare', soon);
+    await page.keyboard.press('PageDown');
+    await allShow(outro, 'milk, eggs');
+
+    await page.keyboard.press('PageUp');
+    await allShow(question, 'milk, eggs', 'How do the eggs reach C?');
+    await expect(page.getByRole('button', { name: /compare.*1 vote\b/ })).toBeVisible();
+    await speaker.keyboard.press('PageUp');
+    await allShow(intro, 'milk');
+    await page.reload();
+    await expect(page.locator('.lesson .told')).toContainText(intro ?? '', soon);
+  },
+);
+
+test(
+  'a closed tab resumes an open vote, and not the screens before it',
+  phones,
+  async ({ page, context, browser }) => {
+    await page.goto(`${url}?lesson=3&step=1&screen=2`);
+    await expect(page.getByRole('button', { name: /Not sure/ })).toBeVisible(soon);
+    await page.getByRole('button', { name: 'Class', exact: true }).click();
+    const phone = await openPhone(
+      browser,
+      `http://${await page.locator('.wayin .address').textContent()}`,
+    );
+    await phone.getByRole('button', { name: /D delivers/ }).click();
+    await expect(shownText(page, '1 of 1 voted')).toBeVisible(soon);
+    await page.close();
+    const again = await context.newPage();
+    await again.goto(url);
+    await again.getByRole('button', { name: 'Resume class' }).click();
+    await expect(shownText(again, '1 of 1 voted')).toBeVisible(soon);
+    await expect(again.getByRole('heading', { name: 'How do the eggs reach C?' })).toBeVisible();
+  },
+);
+
 test(
   'a phone follows the presenter’s detour without its ballot, and keeps its vote',
   phones,
   async ({ page, browser }) => {
     const phone = await openPhone(browser, await openWall(page));
     await expect(shownText(phone, 'You are K1.')).toBeVisible(soon);
-    await page.keyboard.press('PageDown');
+    await toQuestion(page);
     const answers = phone.getByRole('list', { name: 'Answers to choose from' });
     await answers.getByRole('button', { name: 'Three' }).click();
     await expect(shownText(page, '1 of 1 voted')).toBeVisible(soon);
@@ -93,8 +175,7 @@ test('a phone votes, plays the wall’s run, and returns', phones, async ({ page
   await first.keyboard.press('Enter');
   await expect(shownText(first, 'You are K1.')).toBeVisible(soon);
 
-  // On to the question of the second step.
-  await page.keyboard.press('PageDown');
+  await toQuestion(page);
   const answers = first.getByRole('list', { name: 'Answers to choose from' });
   await expect(answers.getByRole('button')).toHaveCount(4, soon);
   await answers.getByRole('button', { name: 'Three' }).click();
@@ -179,7 +260,7 @@ test(
 
 test('a phone follows a figure, and tries it', phones, async ({ page, browser }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.goto(`${url}?lesson=6`);
+  await page.goto(`${url}?lesson=6&step=1&screen=5`);
   const button = (on: Page, name: string) => on.getByRole('button', { name, exact: true });
   const finding = (on: Page) => on.locator('.step-figure[aria-busy=false] .finding');
   const first = (await finding(page).textContent()) ?? '';
@@ -202,6 +283,7 @@ test('a phone follows a figure, and tries it', phones, async ({ page, browser })
   await expect(finding(phone)).toHaveText(own);
   await button(phone, 'Back to the class').click();
   await expect(shownText(phone, 'Step 2 of')).toBeVisible();
+  await page.keyboard.press('PageDown');
   await expect(finding(phone)).toHaveText((await finding(page).textContent()) ?? '', soon);
 
   page.once('dialog', (dialog) => dialog.dismiss());
@@ -386,7 +468,7 @@ test('an outdated phone updates, and keeps its name and vote', async ({ page, br
   await publish(page);
   const phone = await openPhone(browser, await openWall(page));
   await expect(phone.getByRole('alert')).toContainText('class comes from a newer release', soon);
-  await page.keyboard.press('PageDown');
+  await toQuestion(page);
   await phone.getByRole('button', { name: 'Three' }).click();
   await expect(shownText(page, '1 of 1 voted')).toBeVisible(soon);
 

@@ -121,7 +121,7 @@ test('a search leads to a step, whose missed question can be revised and shared'
 test('Safari warns a student who has progress to lose', async ({ page }) => {
   const warning = page.getByText('Safari can delete your progress');
   await page.goto('/?lesson=2');
-  await page.getByRole('button', { name: 'Next', exact: true }).click();
+  await readTo(page, 2, 2);
   await page.getByRole('button', { name: /^Course/ }).click();
   await expect(page.getByRole('button', { name: /^Continue/ })).toBeVisible();
   await expect(warning).toHaveCount(0);
@@ -148,7 +148,7 @@ test('a teacher finds homework and the lecture without unfolding or scrolling', 
   await expect(button(page, /^Print the answer key/)).toBeVisible();
   await page.goBack();
   await button(page, /^Present a lecture/).click();
-  await expect(page.locator('.wall .lecture-slide li')).toHaveCount(7);
+  await expect(page.locator('.wall .lecture-slide li')).toHaveCount(8);
   await page.keyboard.press('PageDown');
   await expect(page.locator('.wall .told')).toContainText('key-value store');
   await expect(page.locator('.app :focus-visible')).toHaveCSS('box-shadow', 'none');
@@ -163,10 +163,13 @@ test('a teacher jumps to a part of the lecture, looks up a lesson, and resumes',
   const fontSizeOf = (text: Locator) => text.evaluate((it) => getComputedStyle(it).fontSize);
   await page.goto('/?course');
   await button(page, /^Present a lecture/).click();
-  await button(page, /^Who notices an outdated copy/).click();
-  await expect(told).toContainText('anti-entropy');
+  await button(page, /^Who notices a stale copy/).click();
+  for (const text of ['Hints can get lost', 'read repair']) {
+    await expect(told).toContainText(text);
+    await page.keyboard.press('PageDown');
+  }
   await expect(button(page, /Not sure/)).toBeVisible();
-  await expect(wall.getByRole('slider')).toHaveAttribute('aria-valuetext', '1 of 2');
+  await expect(wall.getByRole('slider')).toHaveAttribute('aria-valuetext', '1 of 3');
   await page.keyboard.press('PageDown');
   await expect(wall.locator('.why2')).toBeVisible();
   await page.keyboard.press('PageDown');
@@ -181,7 +184,7 @@ test('a teacher jumps to a part of the lecture, looks up a lesson, and resumes',
   expect(await fontSizeOf(wall.locator('.recap li').first())).toBe(size);
   await page.keyboard.press('Escape');
   const stored = await page.evaluate(() => sessionStorage.getItem('dynamo-playground.lecture'));
-  expect(stored).toBe('{"lesson":8,"step":6}');
+  expect(stored).toBe('{"lesson":8,"step":6,"screen":-1}');
   await page.reload();
 
   await button(page, /^Course/).click();

@@ -21,7 +21,9 @@ async function centreOf(control: Locator): Promise<{ x: number; y: number }> {
 const UNASKED = LESSONS.flatMap(({ guide }, lesson) =>
   guide.flatMap((_, at) => {
     const steps = guide.slice(at, at + 2);
-    const isPlain = steps.every((step) => !(step.ask ?? step.quiz ?? step.do ?? step.look?.view));
+    const isPlain = steps.every(
+      (step) => !(step.ask ?? step.quiz ?? step.do ?? step.look?.view ?? step.before ?? step.after),
+    );
     return isPlain && at + 2 < guide.length ? { lesson: lesson + 1, step: at + 1 } : [];
   }),
 );
@@ -73,10 +75,10 @@ test('a double click on Next lesson stops at that lesson’s first step', async 
   await reader.step(1);
   await click(reader.nextButton);
   await page.keyboard.press('PageDown');
-  await reader.step(2);
-  // Had the click counted, that key would have answered this step's question.
-  await page.keyboard.press('1');
-  await expect(reader.panel.locator('.choice').first()).toHaveAttribute('aria-pressed', 'true');
+  await reader.told('First, a good day.');
+  // Had the click counted, this key would not lead back to the first screen.
+  await page.keyboard.press('PageUp');
+  await reader.told('At Amazon’s scale');
 });
 
 test('each quick click on a puzzle’s Next step counts', async ({ page }) => {
@@ -94,7 +96,8 @@ test.describe('on a phone', () => {
   test.use({ viewport: PHONE, hasTouch: true });
 
   test('a double tap on Next answers no question', { tag: '@emulated' }, async ({ page }) => {
-    const reader = await open(page, '/?lesson=2');
+    const reader = await open(page, '/?lesson=2&step=1&screen=3');
+    await reader.told('its own counts as one');
     const point = await centreOf(reader.nextButton);
     const session = await page.context().newCDPSession(page);
     const began = Date.now();

@@ -3,7 +3,10 @@
 import { expect, type Page } from '@playwright/test';
 import { violations } from '../support/accessible';
 import { test } from '../support/light';
-import { unfoldTools } from '../support/page';
+import { Playground, unfoldTools } from '../support/page';
+import { lessonNumber, Reader } from '../support/reader';
+
+const CLOCKS = lessonNumber(6).guide;
 
 const finding = (page: Page) => page.locator('.finding');
 const button = (page: Page, name: string | RegExp) =>
@@ -26,7 +29,7 @@ test('a key is typed, a node is dragged onto the ring, and tokens even it out', 
 }) => {
   await page.goto('/?view=hashing');
   await page.getByRole('textbox', { name: 'Key' }).fill('<b>a</b>');
-  await expect(page.locator('.hash h2')).toHaveText('MD5 hash of “<b>a</b>”');
+  await expect(page.locator('.hash h2')).toHaveText('Hash of “<b>a</b>”');
   await page.getByRole('textbox', { name: 'Key' }).fill('abc');
   await expect(page.locator('.hash code')).toHaveText('900150983cd24fb0d6963f7d28e17f72');
   await expect(finding(page)).toContainText('The first node clockwise, D, owns the key');
@@ -51,7 +54,8 @@ test('a key is typed, a node is dragged onto the ring, and tokens even it out', 
 });
 
 test('in a lecture, the keyboard works the quorums, and the clicker goes on', async ({ page }) => {
-  await page.goto('/?lesson=4');
+  await page.goto('/?lesson=4&step=1&screen=2');
+  await expect(page.locator('.lesson')).toContainText('three numbers');
   await page.getByRole('button', { name: 'Present' }).click();
   await page.keyboard.press('PageDown');
   await button(page, /^Read from C/).press('Enter');
@@ -64,6 +68,8 @@ test('in a lecture, the keyboard works the quorums, and the clicker goes on', as
 
   // The lecturer has done this step by hand. The clicker demonstrates the next one.
   await page.keyboard.press('PageDown');
+  await expect(page.locator('.column', { hasText: 'in both' })).toContainText('Write to B');
+  await page.keyboard.press('PageDown');
   await expect(page.locator('.lesson')).toContainText('Step 3 of');
   await page.keyboard.press('PageDown');
   await expect(finding(page)).toContainText(/Stale read.*D is not one of the N replicas/s);
@@ -72,7 +78,7 @@ test('in a lecture, the keyboard works the quorums, and the clicker goes on', as
   await page.keyboard.press('PageDown');
   await expect(finding(page)).toContainText('Stale read');
   await page.keyboard.press('PageDown');
-  await expect(page.locator('.lesson')).toContainText('Step 4 of');
+  await expect(page.locator('.lesson')).toContainText('A and D acknowledged the write');
 });
 
 test('the course map opens a figure, which says when its goal is reached', async ({ page }) => {
@@ -92,27 +98,29 @@ test.describe('on a phone', () => {
   test('Figure 3 is made by touch, after a wrong move', { tag: '@emulated' }, async ({ page }) => {
     const write = (via: string, client = 'Ann') =>
       button(page, `${client} writes through ${via}`).tap();
+    const reader = new Reader(new Playground(page));
     const next = page.getByRole('button', { name: 'Next', exact: true });
-    await page.goto('/?lesson=6');
+    await page.goto('/?lesson=6&step=1&screen=5');
+    await expect(page.locator('.figure-goal')).toBeVisible();
     await write('A');
     await expect(finding(page)).toContainText('[A:2]');
     await next.tap();
-    await expect(page.locator('.lesson')).toContainText('Step 2 of');
-    await expect(finding(page)).toContainText('Bob reads D2');
+    await reader.read(CLOCKS[1]?.before);
+    await expect(finding(page)).toContainText('Bob reads V2');
     await write('B');
-    await expect(finding(page)).toContainText('only D3');
+    await expect(finding(page)).toContainText('only V3');
     await write('B', 'Bob');
-    await expect(finding(page)).toContainText('D3 is lost');
+    await expect(finding(page)).toContainText('V3 is lost');
     await button(page, 'Undo').tap();
-    await expect(finding(page)).toContainText('only D3');
+    await expect(finding(page)).toContainText('only V3');
     await write('C', 'Bob');
-    await expect(finding(page)).toContainText('D3 and D4 are siblings');
+    await expect(finding(page)).toContainText('V3 and V4 are concurrent');
     await next.tap();
-    await expect(page.locator('.lesson')).toContainText('Step 3 of');
+    await reader.read(CLOCKS[1]?.after);
     await expect(page.locator('.figure-goal')).toContainText('merge');
     await button(page, 'Read as Ann').tap();
     await write('A');
-    await expect(finding(page)).toContainText(/\[A:3,\sB:1,\sC:1\].*only D5/s);
+    await expect(finding(page)).toContainText(/\[A:3,\sB:1,\sC:1\].*only V5/s);
     expect(await violations(page)).toEqual([]);
   });
 

@@ -50,7 +50,8 @@ for (const hand of HANDS) {
     test('news spreads, after a wrong prediction and a crash of its source', async ({ page }) => {
       const { press, sees } = studentOf(page, hand);
       await animations(page, 'skip');
-      await page.goto('/?lesson=10');
+      await page.goto('/?lesson=10&step=1&screen=3');
+      await sees('Only A knows', false);
       await press('A gossips with B', 'B gossips with C');
       await sees('C learns that D left and E joined', true);
       await press('Next', ...Array(4).fill('Next round'));

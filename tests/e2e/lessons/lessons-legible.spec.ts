@@ -1,10 +1,10 @@
 /**
- * Every lesson from its first step to its last, with its task done by hand. Each step must show its
+ * Every lesson from its first step to its last, with its task done by hand. Each screen must show its
  * text, and its labels must be legible on a laptop, a phone and a projector.
  */
 
 import { expect } from '@playwright/test';
-import { plain } from '../../../www/src/state/content/format';
+import { plain, type Step } from '../../../www/src/state/content/format';
 import { violations } from '../support/accessible';
 import { ACTS, showMe } from '../support/acts';
 import { LAPTOP, LOW_PHONE, PROJECTOR } from '../support/drawing';
@@ -28,25 +28,41 @@ interface State {
 }
 
 function statesOf({ file, guide }: Lesson): State[] {
-  return guide.flatMap(({ say, ask, quiz, do: task, look }, i): State[] => {
+  const states = guide.flatMap((step, i) => {
     const name = `${file.slice(0, 2)}-${i + 1}`;
-    const entry = { ...(i > 0 && { button: '^Next$' }), texts: [`Step ${i + 1} of`, plain(say)] };
-    const over = { name, kind: 'over', isPresented: Boolean(look) } as const;
-    const opening = (kind: State['kind'], text: string): State => {
-      const texts = [...entry.texts, text];
-      return { ...entry, name: `${name}-${kind}`, kind, texts, isPresented: kind === 'task' };
-    };
-    if (task) return [opening('task', task.task), { ...over, texts: [] }];
-    if (ask) {
-      const answer = { button: `^${answersOf(file)[i + 1]}`, texts: [plain(ask.right)] };
-      return [opening('question', ask.question), { ...over, ...answer }];
-    }
-    if (!quiz) return [{ ...over, ...entry }];
-    const right = quiz.choices.findIndex((choice) => choice.right);
-    const verdict = `Correct. ${plain(quiz.choices[right]?.why ?? '')}`;
-    const answer = { button: `^${right + 1}`, texts: [verdict] };
-    return [opening('question', quiz.question), { ...over, ...answer }];
+    const others = (side: 'before' | 'after') =>
+      (step[side] ?? []).map(
+        ({ say, look, table }, at): State => ({
+          name: `${name}-${side}-${at + 1}`,
+          kind: 'over',
+          button: '^Next$',
+          texts: [`Step ${i + 1} of`, plain(say)],
+          isPresented: Boolean(look) && !table,
+        }),
+      );
+    return [...others('before'), ...ownStatesOf(file, step, i), ...others('after')];
   });
+  return states.map((state, at) => (at === 0 ? { ...state, button: undefined } : state));
+}
+
+function ownStatesOf(file: string, { say, ask, quiz, do: task, look }: Step, i: number): State[] {
+  const name = `${file.slice(0, 2)}-${i + 1}`;
+  const entry = { button: '^Next$', texts: [`Step ${i + 1} of`, plain(say)] };
+  const over = { name, kind: 'over', isPresented: Boolean(look) } as const;
+  const opening = (kind: State['kind'], text: string): State => {
+    const texts = [...entry.texts, text];
+    return { ...entry, name: `${name}-${kind}`, kind, texts, isPresented: kind === 'task' };
+  };
+  if (task) return [opening('task', task.task), { ...over, texts: [] }];
+  if (ask) {
+    const answer = { button: `^${answersOf(file)[i + 1]}`, texts: [plain(ask.right)] };
+    return [opening('question', ask.question), { ...over, ...answer }];
+  }
+  if (!quiz) return [{ ...over, ...entry }];
+  const right = quiz.choices.findIndex((choice) => choice.right);
+  const verdict = `Correct. ${plain(quiz.choices[right]?.why ?? '')}`;
+  const answer = { button: `^${right + 1}`, texts: [verdict] };
+  return [opening('question', quiz.question), { ...over, ...answer }];
 }
 
 async function walk(tools: Tools, { states, sizes }: { states: State[]; sizes: typeof SIZES }) {

@@ -34,8 +34,11 @@ test('lesson 2 by keyboard: going back keeps an answer, and H shows the hint', a
   const lesson = await Reader.open(page, SLOPPY.title);
   const [copies, third] = [questionOf(SLOPPY, 2), questionOf(SLOPPY, 3)];
   const press = (key: string) => page.keyboard.press(key);
+  const [first, second] = SLOPPY.guide;
+  await lesson.read(first?.before);
   await lesson.over();
   await press('PageDown');
+  await lesson.read(first?.after);
   await lesson.told(copies.question);
   await lesson.waits();
   await press('2');
@@ -47,17 +50,19 @@ test('lesson 2 by keyboard: going back keeps an answer, and H shows the hint', a
   await press('PageDown');
   await lesson.told(copies.right);
   await press('PageDown');
+  await lesson.read([...(second?.after ?? []), ...(SLOPPY.guide[2]?.before ?? [])]);
   await lesson.told(third.question);
   await lesson.waits();
   await press('3');
   await press('PageDown');
   await lesson.told(third.wrong);
+  await lesson.told('Not quite. That would make five copies.');
 
   await animations(page, 'skip');
   await press('PageDown');
   await lesson.toTask(SLOPPY, 4);
   await press('h');
-  await lesson.told('Click B and kill it.');
+  await lesson.told('Either A or B must be down too');
   await lesson.ring.node('B').focus();
   await press('k');
   await expect(lesson.ring.node('B')).toHaveAccessibleName(/crashed/);
@@ -70,7 +75,6 @@ test('lesson 6: a wrong attempt gets feedback, and progress survives a reload', 
 }) => {
   const lesson = await Reader.open(page, CLOCKS.title);
   const { ring } = lesson;
-  await lesson.over();
   await lesson.toTask(CLOCKS);
   await ACTS['06']?.(lesson);
   await lesson.told('Done.');
@@ -83,17 +87,20 @@ test('lesson 6: a wrong attempt gets feedback, and progress survives a reload', 
   await expect(row).toContainText(`step 8 of ${CLOCKS.guide.length}`);
 });
 
-test('Play goes from step to step, stops at a question, and a reload changes nothing', async ({
+test('Play goes from screen to screen, stops at a question, and a reload changes nothing', async ({
   page,
 }) => {
   const lesson = await Reader.open(page, HASHING.title);
   const forwarding = questionOf(HASHING, 3);
+  await animations(page, 'skip');
+  await lesson.pageDown(HASHING, 2);
   await animations(page, 'play');
   const transport = page.getByRole('toolbar', { name: 'Transport' });
   await transport.getByRole('button', { name: 'Play' }).click();
-  // The reader has time for the second step, and then for the question as long as it takes.
-  await lesson.step(2);
+  // The reader has time for each screen, and then for the question as long as it takes.
+  await lesson.told('Does this rule survive growth?');
   await expect(transport.getByRole('button', { name: 'Pause' })).toBeVisible();
+  await lesson.told('If only A stored');
   await lesson.told(forwarding.question);
   await expect(transport.getByRole('button', { name: 'Play' })).toBeVisible();
   await transport.getByRole('button', { name: 'Play' }).click();
@@ -108,7 +115,8 @@ test('Play goes from step to step, stops at a question, and a reload changes not
   await lesson.step(3);
   await lesson.told(/It stores the cart itself\..*your choice/s);
   await expect(moment).toHaveText(before);
-  await lesson.next();
+  await lesson.nextButton.click();
+  await lesson.read(HASHING.guide[2]?.after);
   await lesson.told('Any node can coordinate a read.');
 });
 
@@ -122,7 +130,6 @@ test('a task that is half done stays half done after a reload, and says when it 
     await ring.button(`Kill ${name}`).click();
     await expect(ring.node(name)).toHaveAccessibleName(/crashed/);
   };
-  await lesson.over();
   await lesson.toTask(SLOPPY);
   await kill('B');
   await page.reload();

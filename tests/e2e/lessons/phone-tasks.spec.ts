@@ -19,10 +19,13 @@ test.describe('on a phone', () => {
       const at = guide.findIndex((step) => step.do);
       for (const [before, step] of guide.slice(0, at).entries()) {
         await reader.step(before + 1);
+        await reader.read(step.before);
         const notSure = reader.panel.getByRole('button', { name: /Not sure/ });
         if (step.ask ?? step.quiz) await notSure.click();
         await reader.nextButton.and(page.locator('[aria-disabled=false]')).click();
+        await reader.read(step.after);
       }
+      await reader.read(guide[at]?.before);
       const task = reader.panel.getByText(plain(guide[at]?.do?.task ?? '')).first();
       await expect(task).toBeInViewport({ ratio: 1 });
       // The picture keeps its size, so the controls of a long task are below the fold.

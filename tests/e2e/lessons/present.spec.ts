@@ -1,7 +1,9 @@
 /** A lecture: the wall, the speaker's own window beside it, and the keys of a clicker in both. */
 
 import { expect, type Page, test } from '@playwright/test';
+import { LECTURE_PARTS } from '../../../www/src/state/content/lecture';
 import { violations } from '../support/accessible';
+import { Playground } from '../support/page';
 import { lessonNumber, Reader } from '../support/reader';
 
 const { title: TITLE, guide: STEPS } = lessonNumber(2);
@@ -14,10 +16,14 @@ async function speakerOf(lesson: Reader): Promise<Page> {
   return speaker;
 }
 
-/** The first press ends the animation of step 1, and the second goes on. */
+/** Step 1 takes a press for each of its three screens, and one that ends its animation. */
 async function toQuestion(lesson: Reader, from: Page): Promise<void> {
   await from.keyboard.press('PageDown');
-  await expect(lesson.ring.button('To the end')).toBeHidden();
+  await lesson.told('First, a good day.');
+  await from.keyboard.press('PageDown');
+  await expect(lesson.panel.locator('.go')).toHaveText('Next');
+  await from.keyboard.press('PageDown');
+  await lesson.told('its own counts as one');
   await from.keyboard.press('PageDown');
   await lesson.told('How many nodes have the eggs');
 }
@@ -29,14 +35,14 @@ test('the speaker’s window follows the wall, and steers it', async ({ page }) 
   const speaker = await speakerOf(lesson);
   await expect(speaker.getByRole('banner')).toContainText(`Lesson 2, step 1 of ${STEPS.length}`);
   // What comes next stands there before the wall shows it.
-  await expect(speaker.getByRole('region', { name: 'Next' })).toContainText('How many nodes have');
-  await expect(lesson.panel).not.toContainText('How many nodes have');
+  await expect(speaker.getByRole('region', { name: 'Next' })).toContainText('First, a good day.');
+  await expect(lesson.panel).not.toContainText('First, a good day.');
 
   // To the end of what plays, and on: from the second window, by the clicker's key.
   await toQuestion(lesson, speaker);
   const now = speaker.getByRole('region', { name: 'On the screen' });
-  await expect(now).toContainText('The answer to come. Two: A and B.');
-  await expect(lesson.panel).not.toContainText('A and B.');
+  await expect(now).toContainText('The answer to come. A and B have the eggs.');
+  await expect(lesson.panel).not.toContainText('A and B have');
   expect(await violations(speaker)).toEqual([]);
 
   // Hands are counted in the small window; the wall shows them with the answer.
@@ -44,13 +50,13 @@ test('the speaker’s window follows the wall, and steers it', async ({ page }) 
   await speaker.getByRole('textbox', { name: /Three/ }).fill('9');
   await speaker.getByRole('button', { name: '3 Three' }).click();
   await speaker.getByRole('button', { name: 'To the end' }).click();
-  await lesson.told('Two: A and B.');
+  await lesson.told('A and B have the eggs.');
   await expect(lesson.panel.getByRole('listitem').filter({ hasText: 'Two' })).toContainText('17');
 
   // The wall goes on by itself too, and the window follows.
   await page.bringToFront();
   await page.keyboard.press('ArrowRight');
-  await expect(speaker.getByRole('banner')).toContainText('step 3 of');
+  await expect(now).toContainText('C’s disk still holds the old cart');
   await page.keyboard.press('b');
   await expect(speaker.getByRole('button', { name: 'Blank screen' })).toHaveAttribute(
     'aria-pressed',
@@ -66,6 +72,20 @@ test('the speaker’s window follows the wall, and steers it', async ({ page }) 
   await page.keyboard.press('Escape');
   await closed;
   await expect(lesson.ring.button('Present')).toBeVisible();
+});
+
+test('in the lecture, the speaker’s window has the minutes of the part', async ({ page }) => {
+  await page.goto('/?course');
+  await page.getByRole('button', { name: /^Present a lecture/ }).click();
+  await page.getByRole('button', { name: 'How does a node catch up?' }).click();
+  const lesson = new Reader(new Playground(page));
+  await lesson.told('only C was down');
+  const [first, second, third] = LECTURE_PARTS.map(({ minutes }) => minutes);
+  const end = (first ?? 0) + (second ?? 0) + (third ?? 0);
+  const speaker = await speakerOf(lesson);
+  await expect(speaker.getByRole('banner')).toContainText(
+    `part 3: ${third} min, until minute ${end}`,
+  );
 });
 
 test('a browser that opens no window is told of in words', async ({ page }) => {

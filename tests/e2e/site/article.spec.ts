@@ -60,7 +60,7 @@ const TRIES: Record<string, (figure: Locator) => Promise<void>> = {
     await press(figure, /Ann.* B$/, /Bob.* C$/);
     await shows(figure, 'are siblings');
     await press(figure, 'Read as Ann', /Ann.* A$/);
-    await shows(figure, 'returns only D5');
+    await shows(figure, 'returns only V5');
   },
   async 'Read repair'(figure) {
     await press(figure, ...Array(4).fill('Show me'));

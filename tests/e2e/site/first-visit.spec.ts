@@ -44,7 +44,7 @@ test('the engine is downloaded first and once, and the offline copy last', async
     const register = navigator.serviceWorker.register.bind(navigator.serviceWorker);
     navigator.serviceWorker.register = (url) => (self.registered = url) && register(url);
   }`);
-  await page.goto(`${host.url}?lesson=6`, { waitUntil: 'commit' });
+  await page.goto(`${host.url}?lesson=6&step=2`, { waitUntil: 'commit' });
   await expect.poll(() => engine.requests).toBe(1);
 
   scripts.open();

@@ -2,7 +2,13 @@
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { expect, type Locator, type Page } from '@playwright/test';
-import { FIGURES, plain, type Quiz, type Step } from '../../../www/src/state/content/format';
+import {
+  FIGURES,
+  plain,
+  type Quiz,
+  type Screen,
+  type Step,
+} from '../../../www/src/state/content/format';
 import { animations, Playground } from './page';
 
 export interface Lesson {
@@ -86,6 +92,16 @@ export class Reader {
     return this.panel.getByRole('button', { name: 'Next', exact: true });
   }
 
+  /** Reads these screens, which come before or after a step's own, and leaves each with Next. */
+  async read(screens: readonly Screen[] = []): Promise<void> {
+    for (const { say } of screens) {
+      await this.told(plain(say));
+      await this.nextButton.press('Enter');
+      await expect(this.panel).not.toContainText(plain(say));
+    }
+  }
+
+  /** Goes from a step's last screen to the next step. */
   async next(): Promise<void> {
     await this.over();
     const [, number] = /Step (\d+) of/.exec((await this.panel.textContent()) ?? '') ?? [];
@@ -96,11 +112,13 @@ export class Reader {
 
   /**
    * Presses Page Down exactly as often as the steps from `from` to just before `to` need it: once
-   * for a question's answer, and once to go on. Animations must be skipped.
+   * for a question's answer, and once to go on. It ends on the own screen of `to`. Animations must be
+   * skipped.
    */
   async pageDown({ guide }: Lesson, to: number, from = 1): Promise<void> {
     for (let number = from; number < to; number++) {
       await this.step(number);
+      await this.read(guide[number - 1]?.before);
       if (guide[number - 1]?.ask ?? guide[number - 1]?.quiz) {
         const notSure = this.panel.getByRole('button', { name: /Not sure/ });
         await expect(notSure).toHaveAttribute('aria-disabled', 'false');
@@ -109,8 +127,10 @@ export class Reader {
       await expect(this.nextButton).toHaveAttribute('aria-disabled', 'false');
       if (hasFigure(guide[number - 1])) await this.nextButton.press('Enter');
       else await this.page.keyboard.press('PageDown');
+      await this.read(guide[number - 1]?.after);
     }
     await this.step(to);
+    await this.read(guide[to - 1]?.before);
   }
 
   /** Goes to the lesson's task, where animations are held again. */
@@ -147,8 +167,9 @@ export class Reader {
 
   /** From the first step to the last, with the right answers, and `act` for each task. */
   async take({ file, guide }: Lesson, act: (reader: Reader) => Promise<void>): Promise<void> {
-    for (const [i, { say, ask, quiz, do: task, ...ends }] of guide.entries()) {
+    for (const [i, { before, say, ask, quiz, do: task, after, ...ends }] of guide.entries()) {
       await this.step(i + 1);
+      await this.read(before);
       await this.told(plain(say));
       this.#isTyping = this.hands === 'both' ? i % 2 > 0 : this.hands === 'keys';
       if (ask) await this.#bet(ask, answersOf(file)[i + 1] ?? 0);
@@ -156,8 +177,9 @@ export class Reader {
       else if (task) await this.#work(task.task, act);
       else if (ends.at_ms || ends.until) await this.finish();
       await this.look(`${i + 1}`);
-      if (hasFigure(guide[i])) await this.nextButton.press('Enter');
+      if (hasFigure(guide[i]) || after) await this.nextButton.press('Enter');
       else if (i + 1 < guide.length) await this.#on();
+      await this.read(after);
     }
   }
 

@@ -7,7 +7,7 @@ import { type Poll, Polls } from '../features/classroom/polls';
 import { loadProgress, storeProgress } from '../features/practice/storage';
 import { QUESTIONS } from '../features/shop/questions';
 import { withAsk } from '../state/content/format';
-import { LESSONS } from '../state/content/lessons';
+import { LECTURE, LESSONS } from '../state/content/lessons';
 import type { ScenarioJson } from '../state/content/scenarios';
 import { lessonToContinue, progressOf, questionsOf } from '../state/guide/progress';
 import { type Ballot, QUESTION_IDS } from '../state/teaching';
@@ -145,6 +145,19 @@ test('choices that are numbers ascend', () => {
       .filter((number) => number >= 0)
       .some((number, at, all) => number < all[at - 1]);
   expect(ALL.filter(isUnordered).map(nameOf)).toEqual([]);
+});
+
+test('in the core, each wrong choice of a prediction has its own rebuttal, and no right one has', () => {
+  const core = LESSONS.slice(0, LECTURE).flatMap(({ title, scenario }) =>
+    ALL.filter(({ lesson, kind }) => lesson === title && kind === 'prediction').map((one) => ({
+      ...one,
+      whys: scenario.guide[one.step - 1].ask.choices.map(({ why }) => why),
+    })),
+  );
+  const isFaulty = ({ whys, correct }: (typeof core)[number]) =>
+    new Set(whys).size < whys.length || whys.some((why, at) => !why !== (at === correct));
+  expect(core.length).toBeGreaterThan(LECTURE);
+  expect(core.filter(isFaulty).map(nameOf)).toEqual([]);
 });
 
 describe('what release 0.11.0 stored', () => {

@@ -1,7 +1,7 @@
 /** The Learn mode: the ring, and a lesson's step or one caption. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { guidePanel, lineBelowRing, taskButtons } from '../features/lessons/panel';
+import { guidePanel, lineBelowRing, taskButtons, taskControls } from '../features/lessons/panel';
 import { RING_TOOLS } from '../features/ring/tools';
 import { hasControls, isFirstMinute, isLearn } from '../state/layout';
 import { duration } from '../state/text';
@@ -16,11 +16,14 @@ const NOTABLE_SKIP_MS = 1000;
 
 export function learnMode(parts: Parts): Mode {
   const { app, firstMinute, host } = parts;
-  // On a phone the page scrolls, and each step begins with its text.
-  let shown = app.guide.step;
+  // On a phone the page scrolls, and each screen begins with its text.
+  let shown = app.guide.shown?.say;
+  let { step } = app.guide;
   app.ui.on('change', () => {
-    if (shown !== app.guide.step && isLearn(app)) host.scrollTop = 0;
-    shown = app.guide.step;
+    const isNew = step !== app.guide.step || shown !== app.guide.shown?.say;
+    if (isNew && isLearn(app)) host.scrollTop = 0;
+    step = app.guide.step;
+    shown = app.guide.shown?.say;
   });
   return {
     get isActive() {
@@ -73,7 +76,8 @@ function learnFooter(parts: Parts): TemplateResult | typeof nothing {
 function controls(parts: Parts): TemplateResult | typeof nothing {
   const { guide } = parts.app;
   if (!hasControls(parts.app)) return nothing;
-  if (parts.taskControls.isOffered) return parts.taskControls.template();
+  const own = taskControls(parts.app);
+  if (own) return own;
   return html`<div class="controls">${parts.desk.template()}
     ${guide.isLesson && !isAnimated(guide) ? playButton(parts) : nothing}</div>
     ${parts.tools.template(RING_TOOLS)}`;

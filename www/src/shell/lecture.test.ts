@@ -18,8 +18,12 @@ import { openTab } from './navigation/tab.test-support';
 vi.setConfig({ testTimeout: 120_000 });
 beforeEach(() => void vi.stubGlobal('dynamoAnimations', 'skip'));
 
-const screenOf = (app: App): string =>
-  slideOfLecture(app) ?? `${app.guide.lesson}.${app.guide.at + 1} ${app.guide.phase}`;
+/** Such as `2.2 asked`; on a screen before or after the step's own, `2.2 -1` or `2.2 +1`. */
+function screenOf(app: App): string {
+  const { lesson, at, screen, phase } = app.guide;
+  const place = screen === 0 ? phase : `${screen > 0 ? '+' : ''}${screen}`;
+  return slideOfLecture(app) ?? `${lesson}.${at + 1} ${place}`;
+}
 
 async function present(name: string) {
   const tab = await openTab();
@@ -36,14 +40,19 @@ test('it leads from the outline to the summary, and Page Up passes the same scre
   // This is the sample of the stored format.
   expect(app.ui.teaching).toEqual({ isShortLecture: true, slide: { name: 'outline', step: 0 } });
   const screens = [screenOf(app)];
-  while (screens.at(-1) !== 'summary' && screens.length < 100) {
+  while (screens.at(-1) !== 'summary' && screens.length < 200) {
     await clickOn(app);
     screens.push(screenOf(app));
   }
-  expect(screens.join()).toMatch(/^outline,1.1 .*1.9 over,2.1 .*2.6 over,3.1 asked,3.1 over,4.1 /);
-  expect(screens.join()).toMatch(
-    /4.3 over,5.1 .*5.8 over,6.1 .*6.8 over,8.5 asked,8.5 over,(8.6 over,)+summary$/,
+  const steps = LECTURE_PARTS.flatMap(({ lesson, steps }) =>
+    steps.map((one) => `${lesson}.${one}`),
   );
+  expect([...new Set(screens.map((one) => one.split(' ')[0]))]).toEqual([
+    'outline',
+    ...steps,
+    'summary',
+  ]);
+  expect(screens.join()).toContain('1.3 -1,1.3 asked,1.3 over,1.3 +1,1.3 +3,1.4 over');
   await clickOn(app);
   for (const screen of screens.reverse()) {
     expect(screenOf(app)).toBe(screen);
@@ -53,20 +62,21 @@ test('it leads from the outline to the summary, and Page Up passes the same scre
 });
 
 test.each([
-  ['Page Down', clickOn, 4, 2, '4.3 over'],
-  ['Page Up', clickBack, 8, 6, '8.5 asked'],
+  ['Page Down', clickOn, 4, 2, '4.2 +1'],
+  ['Page Up', clickBack, 8, 6, '8.5 -2'],
 ])('quick presses of %s show no step that it leaves out', async (_, press, lesson, step, edge) => {
   const { app, go } = await openTab();
   await go({ ...toLesson(lesson), step: step - 1, isPresented: true, isShortLecture: true });
+  await app.guide.jump(step - 1);
   // The presses wait behind another command, as they do on a slow machine.
-  await Promise.all([app.guide.again(), press(app), press(app), press(app)]);
+  await Promise.all([app.guide.again(), ...[...'123456'].map(() => press(app))]);
   expect(screenOf(app)).toBe(edge);
 });
 
 test.each([
-  [1, 11, '2.1 over'],
-  [2, 8, '3.1 asked'],
-  [6, 11, '8.5 asked'],
+  [1, 11, '2.1 -1'],
+  [2, 8, '3.1 -1'],
+  [6, 11, '8.5 -2'],
 ])('one that was stored at the exam question %i.%i goes on to %s', async (lesson, step, next) => {
   const tab = await openTab();
   await tab.go({ ...toLesson(lesson), step: step - 1, isPresented: true, isShortLecture: true });
@@ -82,7 +92,7 @@ const RELEASED = new URL(
 );
 
 test.each([
-  ['recap', '2.7 over', '3.1 asked'],
+  ['recap', '2.7 over', '3.1 -1'],
   ['question', '5.3 asked', '5.3 over'],
   ['summary', 'summary', 'summary'],
 ])('one that 0826de50 stored at a %s opens at %s, and goes on to %s', async (name, same, next) => {
@@ -94,6 +104,24 @@ test.each([
   await clickOn(app);
   expect(screenOf(app)).toBe(next);
 });
+
+test.each([
+  [1, 6, '1.8 -1'],
+  [1, 9, '2.1 -1'],
+  [4, 3, '5.1 -1'],
+  [5, 6, '5.7 -1'],
+  [6, 4, '6.5 -1'],
+])(
+  'a bookmark at %i.%i, which it now skips, opens there and goes on to %s',
+  async (lesson, step, next) => {
+    const { app } = await openTab();
+    await resumeLecture(app, { lesson, step });
+    expect([app.guide.lesson, app.guide.at + 1, app.guide.screen]).toEqual([`${lesson}`, step, 0]);
+    for (let i = 0; i < 10 && screenOf(app).startsWith(`${lesson}.${step} `); i++)
+      await clickOn(app);
+    expect(screenOf(app)).toBe(next);
+  },
+);
 
 const BOOKMARKS = new URL('../../../tests/fixtures/lecture-bookmarks.json', import.meta.url);
 
@@ -118,14 +146,14 @@ test('presenting one of its earlier lessons by itself does not move the lectureâ
   app.guide.present(true);
   await clickOn(app);
   bookmarkLecture(app);
-  expect(screenOf(app)).toBe('1.10 over');
+  expect(screenOf(app)).toBe('1.9 -1');
   await resumeLecture(app, lectureBookmark(app.ui));
   expect([screenOf(app), app.ui.teaching.isShortLecture]).toEqual(['2.2 over', true]);
 });
 
 test('one that was left at its summary resumes there, and Page Up leads to the last step', async () => {
   const { app, go } = await present('Present a lecture');
-  await resumeLecture(app, { lesson: 8, step: 6 });
+  await resumeLecture(app, { lesson: 10, step: 3 });
   for (let i = 0; i < 10 && screenOf(app) !== 'summary'; i++) await clickOn(app);
   bookmarkLecture(app);
   app.guide.present(false);
@@ -135,7 +163,7 @@ test('one that was left at its summary resumes there, and Page Up leads to the l
   await resumeLecture(app, lectureBookmark(app.ui));
   expect(screenOf(app)).toBe('summary');
   await clickBack(app);
-  expect(screenOf(app)).toBe('8.6 over');
+  expect(screenOf(app)).toBe('10.3 over');
 });
 
 /** Presents the lecture, and moves its bookmark at every change, as rendering does. */
@@ -179,14 +207,14 @@ test('Back keeps its place, until it moves on from where Back has led', async ()
   await openPart(app, LECTURE_PARTS[1]);
   const backToPart2 = historyEntry();
   await openPart(app, LECTURE_PARTS[3]);
-  const place = { lesson: 4, step: 1 };
+  const place = { lesson: 4, step: 1, screen: -1 };
   await backToPart2();
-  expect([screenOf(app), lectureBookmark(app.ui)]).toEqual(['2.1 over', place]);
+  expect([screenOf(app), lectureBookmark(app.ui)]).toEqual(['2.1 -1', place]);
   await backToOutline();
   expect([screenOf(app), lectureBookmark(app.ui)]).toEqual(['outline', place]);
   await backToPart2();
   await clickOn(app);
-  expect(lectureBookmark(app.ui)).toEqual({ lesson: 2, step: 2 });
+  expect(lectureBookmark(app.ui)).toEqual({ lesson: 2, step: 1 });
 });
 
 test('in a class, Page Up asks no question again', async () => {

@@ -8,7 +8,6 @@ import { ExperimentPanel } from '../features/experiments/experiments';
 import { FirstMinute } from '../features/first-minute/first-minute';
 import { Inspector } from '../features/inspector/inspector';
 import { Speaker, type WithSpeaker } from '../features/lessons/speaker';
-import { TaskControls } from '../features/lessons/task-controls';
 import { Desk } from '../features/requests/desk';
 import { Tools } from '../features/ring/tools';
 import { TimeBar } from '../features/timeline/time';
@@ -45,7 +44,6 @@ export class Parts {
   readonly views: ViewBox;
   readonly desk: Desk;
   readonly tools: Tools;
-  readonly taskControls: TaskControls;
   readonly firstMinute: FirstMinute;
   readonly inspector: Inspector;
   readonly time: TimeBar;
@@ -89,7 +87,6 @@ export class Parts {
     this.app = { ...app, speaker: new Speaker(app) };
     this.desk = new Desk(app);
     this.tools = new Tools(app);
-    this.taskControls = new TaskControls(app);
     this.firstMinute = new FirstMinute(app);
     this.views = new ViewBox(app, host);
     this.inspector = new Inspector(app, (get) =>

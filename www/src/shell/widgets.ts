@@ -2,6 +2,7 @@
 
 import { html, type TemplateResult } from 'lit';
 import { checksBox } from '../features/checks/checks';
+import { taskControls } from '../features/lessons/panel';
 import { type Settings, settingsRows } from '../ui/keyhelp';
 import type { Widgets } from '../ui/mode';
 import { guide, lineNow, strip } from './guide';
@@ -16,7 +17,7 @@ export interface Drawer {
 }
 
 export function widgetsOf(parts: Parts, preferences: Settings, drawer: Drawer): Widgets {
-  const { app, desk, door, explorer, inspector, menu, taskControls, time, tools, views } = parts;
+  const { app, desk, door, explorer, inspector, menu, time, tools, views } = parts;
   return {
     isEditing: door.writing !== null,
     header: ({ offersLearn }) => exploreHeader(parts, offersLearn),
@@ -32,7 +33,7 @@ export function widgetsOf(parts: Parts, preferences: Settings, drawer: Drawer): 
     requestForm: () => desk.template(),
     tools: (shown) => tools.template(shown),
     closeToolForm: () => tools.closeForm(),
-    taskControls: () => (taskControls.isOffered ? taskControls.template() : null),
+    taskControls: () => taskControls(app),
     checks: () => checksBox(app),
     health: ({ isCompact }) => explorer.get()?.panel(isCompact),
     outcomes: (footer) => explorer.get()?.outcomes(footer),

@@ -1,7 +1,8 @@
-/** Play in a lesson: from step to step by itself, up to the next question or task. */
+/** Play in a lesson: from screen to screen by itself, up to the next question or task. */
 
 import type { App } from './app';
 import { verdictOf, wordsOf } from './content/format';
+import type { Phase } from './guide/machine';
 
 type Deps = Pick<App, 'ui' | 'playback' | 'guide'>;
 
@@ -16,8 +17,8 @@ export class Going {
   wait_ms = 0;
   #app: Deps;
   #timer: ReturnType<typeof setTimeout> | undefined;
-  /** The step that is being read, and since when. */
-  #read = { at: -1, since: 0 };
+  /** The screen that is being read, and since when. */
+  #read = { at: -1, screen: 0, since: 0 };
 
   constructor(app: Deps) {
     this.#app = app;
@@ -33,14 +34,15 @@ export class Going {
       this.#app.ui.guard(guide.detour.play());
       return true;
     }
-    if (!guide.isLesson || guide.detour || guide.phase === 'task') return false;
-    if (guide.phase === 'asked') {
+    const phase = this.#phase;
+    if (!guide.isLesson || guide.detour || phase === 'task') return false;
+    if (phase === 'asked') {
       this.#app.ui.say(ANSWER_FIRST);
       return true;
     }
     this.isOn = true;
-    if (guide.phase === 'playing') this.#app.playback.play();
-    else if (guide.phase === 'over') this.#on();
+    if (phase === 'playing') this.#app.playback.play();
+    else if (phase === 'over') this.#on();
     return true;
   }
 
@@ -49,13 +51,20 @@ export class Going {
     this.#rest();
   }
 
+  /** A screen before the step's own only has to be read, like a step that is over. */
+  get #phase(): Phase {
+    const { isIntro, phase } = this.#app.guide;
+    return isIntro ? 'over' : phase;
+  }
+
   #look(): void {
-    const { isLesson, phase, at, isLast, step, trace } = this.#app.guide;
-    const isNew = at !== this.#read.at;
-    if (isNew) this.#read = { at, since: performance.now() };
+    const { isLesson, at, screen, isLast, isStepOver, step, shown, trace } = this.#app.guide;
+    const phase = this.#phase;
+    const isNew = at !== this.#read.at || screen !== this.#read.screen;
+    if (isNew) this.#read = { at, screen, since: performance.now() };
     if (phase !== 'asked' && this.#app.ui.notice === ANSWER_FIRST) this.#app.ui.notice = '';
     if (!this.isOn) return;
-    const waits = phase === 'asked' || phase === 'task' || (phase === 'over' && isLast);
+    const waits = phase === 'asked' || phase === 'task' || (isStepOver && isLast);
     if (!isLesson || waits) {
       this.stop();
       this.#app.ui.changed();
@@ -64,10 +73,11 @@ export class Going {
     const isDue = phase === 'over' && !this.#app.ui.isNodeMenuOpen;
     if (!isDue || isNew) this.#rest();
     if (!isDue || this.wait_ms || !step) return;
-    const verdict = verdictOf(step, trace);
+    const verdict = screen === 0 ? verdictOf(step, trace) : '';
+    const texts = [shown?.say, ...((screen === 0 && step.recap) || [])];
     // A sentence was read while its step played; an answer has only just come.
     const read = verdict ? 0 : performance.now() - this.#read.since;
-    const words = wordsOf(verdict || [step.say, ...(step.recap ?? [])].join(' ')) * WORD_MS;
+    const words = wordsOf(verdict || texts.join(' ')) * WORD_MS;
     this.wait_ms = Math.round(Math.max(SENTENCE_MS, words - read));
     this.#timer = setTimeout(() => this.#on(), this.wait_ms);
     this.#app.ui.changed();

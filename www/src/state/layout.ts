@@ -25,7 +25,8 @@ export const isFirstMinute = ({ run }: { run: Pick<App['run'], 'subject'> }): bo
 /** Whether the request form and the network tools are shown. */
 export function hasControls(app: Deps): boolean {
   if (!isLearn(app)) return true;
-  if (app.guide.isLesson) return app.guide.step?.do !== undefined && !app.guide.detour;
+  const { isLesson, step, screen, detour } = app.guide;
+  if (isLesson) return step?.do !== undefined && screen === 0 && !detour;
   return !isFirstMinute(app) && app.ui.areControlsOpen;
 }
 

@@ -2,6 +2,7 @@
 
 import type { App } from './app';
 import type { ScenarioJson } from './content/scenarios';
+import { screensOf } from './content/screens';
 
 type Deps = Pick<App, 'run' | 'guide' | 'past'>;
 
@@ -9,5 +10,5 @@ type Deps = Pick<App, 'run' | 'guide' | 'past'>;
 export async function openGuide(app: Deps, scenario: ScenarioJson, at = 0): Promise<void> {
   const { run, guide, past } = app;
   if (!guide.isLesson && run.acted) past.leave();
-  await guide.open(scenario, at);
+  await guide.open(scenario, at, screensOf);
 }

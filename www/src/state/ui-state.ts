@@ -153,7 +153,7 @@ export class UiState extends Emitter<UiEvent> {
   teaching: Teaching = {};
   /** The step that was opened from the list of questions to revise, such as `6.4`. */
   revisedStep = '';
-  /** The step that Back or Forward has led to, such as `6.4`; `opening` on the way to any place. */
+  /** The screen that Back or Forward has led to, such as `6.4.0`; `opening` on the way to any place. */
   revisitedStep = '';
   /** Where the last step of a guide leads, if not to the course. */
   guideExit: GuideExit | null = null;

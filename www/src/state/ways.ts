@@ -23,7 +23,8 @@ export async function clickOn(app: Deps): Promise<void> {
   const { guide, ui } = app;
   if (guide.detour) return guide.detour.next();
   if (ui.room?.next?.()) return;
-  if (guide.phase === 'asked') await guide.choose(-1);
+  if (guide.screen !== 0) await onward(app);
+  else if (guide.phase === 'asked') await guide.choose(-1);
   else if (guide.phase !== 'task') {
     if (guide.step?.ask || !ui.figure?.demonstrate()) await onward(app);
   } else if (!guide.canShow) await guide.skip();
@@ -35,7 +36,7 @@ export async function clickOn(app: Deps): Promise<void> {
   }
 }
 
-/** Goes to the previous step, or in a lecture undoes one `clickOn`. */
+/** Goes to the previous screen, or in a lecture undoes one `clickOn`. */
 export async function clickBack(app: Deps): Promise<void> {
   const { guide } = app;
   await (guide.isPresented && !guide.detour
@@ -44,8 +45,8 @@ export async function clickBack(app: Deps): Promise<void> {
 }
 
 /** Whether a step, or a detour, is on the way to its end. */
-export const isAnimated = ({ detour, isLesson, phase }: Deps['guide']): boolean =>
-  detour ? detour.isRunning : isLesson && phase === 'playing';
+export const isAnimated = ({ detour, isLesson, isIntro, phase }: Deps['guide']): boolean =>
+  detour ? detour.isRunning : isLesson && !isIntro && phase === 'playing';
 
 export const isMoving = ({ player, beats }: Deps['playback']): boolean =>
   player.playing || beats.isGoing;
@@ -60,18 +61,18 @@ export function toggleAnimation({ ui, playback, guide }: Deps): void {
 export const isRevising = ({ ui, guide }: Pick<App, 'ui' | 'guide'>): boolean =>
   ui.revisedStep === `${guide.lesson}.${guide.at + 1}`;
 
-/** Goes to the next step or lesson. The core course ends with what to revise, and its lecture at the map. */
+/** Goes to the next screen or lesson. The core course ends with what to revise, and its lecture at the map. */
 export async function onward(app: Deps): Promise<void> {
   const { guide } = app;
   if (guide.detour) return guide.detour.next();
   if (app.ui.room?.next?.()) return;
-  if (guide.phase === 'over') {
+  if (guide.isStepOver) {
     const isRevised = isRevising(app);
     app.ui.revisedStep = '';
     if (isRevised) return app.ui.go({ page: { kind: 'revise' } });
   }
   if (isInShortLecture(app)) return (await import('./lecture')).continueLecture(app);
-  if (!guide.isLast || guide.phase !== 'over') return guide.next();
+  if (!guide.isLast || !guide.isStepOver) return guide.next();
   if (app.ui.guideExit) return app.ui.guideExit.leave();
   const { LECTURE, lectureAfter, lessonAfter } = await import('./content/lessons');
   const { lesson, isPresented } = guide;

@@ -55,11 +55,12 @@ export async function openClass(
 
 /** Returns to where this browser's class was when its tab was closed. */
 export async function resumeClass(app: Deps, root: ShadowRoot | null): Promise<void> {
-  const { ring, place, question } = loadShared<Stored>('presenter') ?? {};
+  const { ring, place, screen = 0, question } = loadShared<Stored>('presenter') ?? {};
   if (ring) return goToRing(ring);
   await app.session.settled();
   const id = questionIdOf(question);
   await app.ui.go(id ? toDemonstration(id) : { ...place, isFresh: true, isPresented: true });
+  if (app.guide.isLesson) await app.guide.jump(app.guide.at, () => [screen]);
   if (id && isAtEnding(question))
     app.ui.teaching = { question: { id, phase: 'ended', isResumed: true } };
   await openClass(app, root, true);
@@ -145,7 +146,7 @@ class LessonPresenter implements Classroom {
 
   /** Opens a vote when the lesson asks a question, and shares the answer once it is known. */
   #followLesson = (): void => {
-    const { phase, trace, jumpTarget, at } = this.#app.guide;
+    const { phase, trace, jumpTarget, at, isIntro } = this.#app.guide;
     const [{ subject }, { teaching, demonstration }] = [this.#app.run, this.#app.ui];
     // Until its code has loaded, the demonstration's open vote must not be closed.
     if (jumpTarget !== null || (subject.kind === 'demonstration' && !demonstration)) return;
@@ -153,9 +154,10 @@ class LessonPresenter implements Classroom {
     const current = subject.kind === 'demonstration' ? teaching.question : undefined;
     const stored = current && { id: current.id, phase: current.phase };
     const place = { subject, step: at, isShortLecture: teaching.isShortLecture };
-    if (!isSame([place, stored], [state.place, state.question]))
-      this.#presenter.update({ place, question: stored });
-    const isOpen = phase === 'asked' || this.#awaitsVote;
+    const screen = this.#app.guide.screen || undefined;
+    if (!isSame([place, screen, stored], [state.place, state.screen, state.question]))
+      this.#presenter.update({ place, screen, question: stored });
+    const isOpen = (phase === 'asked' && !isIntro) || this.#awaitsVote;
     const truth = asked ? asked.answer?.choice : trace?.truth;
     if (this.#polls.follow(isOpen ? question : null)) this.#presenter.update();
     if (this.#polls.reveal(question, truth ?? -1)) this.#presenter.update();
@@ -204,8 +206,9 @@ class LessonPresenter implements Classroom {
 
   /** A first step that only introduces the ring serves as the title slide, beside the code. */
   get #isTitleSlide(): boolean {
-    const { at, phase, step } = this.#app.guide;
-    return at === 0 && phase === 'over' && step?.look?.view === 'ring' && !step.ask && !step.do;
+    const { at, screen, phase, step } = this.#app.guide;
+    const isRing = step?.look?.view === 'ring' && !step.ask && !step.do;
+    return at === 0 && screen === 0 && phase === 'over' && isRing;
   }
 
   get closeVote(): (() => void) | undefined {

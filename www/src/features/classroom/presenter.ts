@@ -36,6 +36,8 @@ export interface Stored {
   /** Where a new tab resumes: in the ring of this link, or else at this step. */
   ring?: string;
   place?: Pick<Destination, 'subject' | 'step' | 'isShortLecture'>;
+  /** The screen of that step. Absent on the step's own. */
+  screen?: number;
   /** Set during the demonstration. */
   question?: StoredQuestion;
 }

@@ -24,7 +24,8 @@ export class SlideDisplay {
   show(slide: Slide): void {
     const { run, ui } = this.app;
     const { view, figure, selection, step, story } = slide;
-    const isNewStep = step && step.heading !== this.slide?.step?.heading;
+    const { heading, paragraphs } = this.slide?.step ?? {};
+    const isNewStep = step && (step.heading !== heading || step.paragraphs[0] !== paragraphs?.[0]);
     this.#figure = figure && JSON.parse(figure);
     this.slide = slide;
     if (figure) ui.asked = { ...ui.asked, [view]: this.#figure };

@@ -4,7 +4,7 @@ import { SLIDE_CHARS_MAX, type Slide } from '../../../shared/room-texts';
 import { whatIfTitle } from '../../account/title';
 import { detourText } from '../../account/what-if';
 import type { App } from '../../state/app';
-import { plain, verdictOf } from '../../state/content/format';
+import { plain, type Step, verdictOf } from '../../state/content/format';
 import { splitTitle } from '../../state/content/scenarios';
 import { plainText } from '../../state/node-marks';
 
@@ -63,13 +63,14 @@ function unsharedOf({ run, ui, guide }: Deps): string | undefined {
 }
 
 function stepOf({ run, ui, guide }: Deps): Slide['step'] {
-  const { isLesson, step, steps, at, phase, scenario, trace, detour } = guide;
-  if (!isLesson || !step || ui.place.page) return undefined;
+  const { isLesson, step, shown, screen, steps, at, phase, scenario, trace, detour } = guide;
+  if (!isLesson || !step || !shown || ui.place.page) return undefined;
   if (detour) {
     const paragraphs = [plainText(detourText(run, detour))];
     return { heading: plainText(whatIfTitle(run, detour.moves)), paragraphs, hasPicture: true };
   }
-  const { say, ask, quiz, recap, look, table, do: task } = step;
+  const { say, look, table } = shown;
+  const { ask, recap, do: task }: Partial<Step> = screen === 0 ? step : {};
   const result = phase === 'over' && trace?.ending !== 'skipped' && task?.done;
   const topic = scenario.title ? ` · ${splitTitle(scenario.title)[0]}` : '';
   return {
@@ -78,8 +79,8 @@ function stepOf({ run, ui, guide }: Deps): Slide['step'] {
       text ? plain(text) : [],
     ),
     question: ask?.question,
-    explanation: plain(verdictOf(step, { ...trace, bet: null })) || undefined,
-    hasPicture: Boolean(look ?? table) || !(quiz ?? recap),
+    explanation: (ask && plain(verdictOf(step, { ...trace, bet: null }))) || undefined,
+    hasPicture: Boolean(look ?? table) || !(step.quiz ?? step.recap),
     depth: look?.depth ?? undefined,
     table: table ? { ...table, rows: table.rows.map(({ cells }) => ({ cells })) } : undefined,
   };

@@ -2,9 +2,10 @@ import { expect, test } from 'vitest';
 import { named, TOPICS, UNITS } from '../../state/content/catalogue';
 import { minutesOf, TERM } from '../../state/content/format';
 import { entryOf, termsIn } from '../../state/content/glossary';
-import { LECTURE_PARTS } from '../../state/content/lecture';
+import { LECTURE_PARTS, screensIn } from '../../state/content/lecture';
 import { LESSONS, type Lesson, lectureAfter } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
+import { screenOf } from '../../state/content/screens';
 import { lessonToContinue, progressOf } from '../../state/guide/progress';
 import { search } from './entry';
 
@@ -57,24 +58,43 @@ test('no lesson has more steps than in 0.4.0, so a finished one stays finished',
   expect(LESSONS.filter(({ steps }, i) => steps > (released[i] ?? 13))).toEqual([]);
 });
 
-test('the whole core has lessons 1 to 7, within 66 minutes', () => {
+test('the whole core has lessons 1 to 7, within 90 minutes', () => {
   const all: Lesson[] = [];
   for (let one = LESSONS[0]; one; one = lectureAfter(String(one.number))) all.push(one);
   expect(all.map(({ number }) => number)).toEqual([1, 2, 3, 4, 5, 6, 7]);
-  expect(all.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThanOrEqual(66);
+  expect(all.reduce((sum, { minutes }) => sum + minutes, 0)).toBeLessThanOrEqual(90);
 });
 
-test('the lecture has Table 1 and no recap or exam question, and leaves two of 45 minutes for its slides', () => {
-  const parts = LECTURE_PARTS.map(({ lesson, first, last }) =>
-    LESSONS[lesson - 1].scenario.guide.slice(first - 1, last),
-  );
-  const taught = termsIn(parts.flat()).map(({ term }) => term);
+/** The steps of each part, with only the screens and texts that it shows. */
+const PARTS = LECTURE_PARTS.map((part) =>
+  LESSONS[part.lesson - 1].scenario.guide.flatMap((step, at) => {
+    const screens = screensIn(part, step, at);
+    const shown = (sign: number) =>
+      screens.filter((one) => sign * one > 0).map((one) => ({ say: screenOf(step, one).say }));
+    return screens.includes(0) ? { ...step, prompt: '', before: shown(-1), after: shown(1) } : [];
+  }),
+);
+
+test('the lecture has Table 1, and no task, recap or exam question', () => {
+  const steps = PARTS.flat();
+  const taught = termsIn(steps).map(({ term }) => term);
   const table1 = ['consistent hashing', 'vector clock', 'sloppy quorum', 'hinted handoff'];
   table1.push('anti-entropy', 'Merkle tree', 'gossip', 'failure detector');
   expect(taught).toEqual(expect.arrayContaining([...table1, 'read repair']));
-  expect(JSON.stringify(parts)).toContain('hints_delivered');
-  expect(parts.flat().filter(({ say, recap }) => recap || say.startsWith('Exam'))).toEqual([]);
-  expect(parts.reduce((sum, steps) => sum + minutesOf(steps), 0)).toBeLessThanOrEqual(43);
+  expect(JSON.stringify(steps)).toContain('hints_delivered');
+  expect(steps.filter((one) => one.do || one.recap || one.say.startsWith('Exam'))).toEqual([]);
+  expect(PARTS.map(({ length }) => length)).toEqual(LECTURE_PARTS.map(({ steps }) => steps.length));
+});
+
+test('the minutes of the lecture’s parts add up to 45, and each part fits its own', () => {
+  expect(LECTURE_PARTS.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(45);
+  const spare = LECTURE_PARTS.map(({ minutes }, i) => minutes - minutesOf(PARTS[i]));
+  expect(Math.min(...spare), `${spare}`).toBeGreaterThanOrEqual(0);
+});
+
+test('every screen counts toward a lesson’s minutes', () => {
+  const screens = Array(4).fill({ say: 'word '.repeat(25).trim() });
+  expect(minutesOf([{ say: 'One.', before: screens, after: [...screens, ...screens] }])).toBe(3);
 });
 
 test('every term that a lesson marks is in the glossary', () => {

@@ -48,7 +48,8 @@ export interface Clocks {
   latest: string[];
 }
 
-export const versionName = (index: number): string => `D${index + 1}`;
+/** The paper says D1, but the lessons have a node D. */
+export const versionName = (index: number): string => `V${index + 1}`;
 
 const STEP_MS = 200;
 const CONFIG = { nodes: 3, r: 3, w: 3 };

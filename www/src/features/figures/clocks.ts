@@ -111,7 +111,7 @@ function picture({ result: { versions, latest } }: Shown): TemplateResult {
 
 function origin({ name, client, via, clock, context }: MadeVersion): string {
   const raised = `Node ${via} sets its own counter to ${clock[via]}, so ${name} has ${bracketed(clock)}.`;
-  if (context.names.length === 0) return `${client}’s write has no context. ${raised}`;
+  if (context.names.length === 0) return `${client}’s first write has no context. ${raised}`;
   return `${client}’s write carries the context ${bracketed(context.clock)}. ${raised}`;
 }
 
@@ -137,7 +137,7 @@ function caption({ result }: Shown): unknown {
   }
   const returned =
     latest.length > 1
-      ? `${listed(latest)} are siblings: each is ahead in some counter.`
+      ? `${listed(latest)} are concurrent, so a read returns ${latest.length > 2 ? 'them all' : 'both'}.`
       : `A read returns only ${latest[0]}.`;
   return html`${origin(last)} <b>${returned}</b>`;
 }
@@ -196,7 +196,7 @@ export const FIGURE: Figure<Setup, Clocks> = {
     },
     {
       name: 'Siblings',
-      prompt: 'Ann and Bob have both seen D2. Let Ann write through B, and Bob through C.',
+      prompt: 'Ann and Bob have both seen V2. Let Ann write through B, and Bob through C.',
       start: figure3(3),
       varies: ['moves'],
       goal: 'two concurrent versions.',

@@ -78,11 +78,11 @@ const CHANGE: Part = {
           : [...changed, leaf],
       }),
     ),
-  caption({ result }) {
+  caption({ result, isPresented }) {
     const carts = result.setup.changed.length;
     if (carts === 0) {
       return html`Each leaf is the hash of a cart, and each parent is the hash of its two children.
-        <b>Choose a cart to change it.</b>`;
+        ${isPresented ? nothing : html`<b>Choose a cart to change it.</b>`}`;
     }
     const hashes = upTo(2 * SMALL).filter((branch) => differs(result, branch)).length;
     return html`<b>${count(carts, 'cart')} changed, and so did ${hashes} of ${2 * SMALL - 1} hashes.</b>
@@ -146,7 +146,7 @@ const FIND: Part = {
       at === 1
         ? 'The roots of A and B differ, so some cart does.'
         : `Equal hashes rule out ${rangeText(at ^ 1)}.`;
-    return html`${known} <b>Compare the hashes. Which branch has the difference?</b>`;
+    return html`${known} <b>Which branch has the difference?</b>`;
   },
   controls: another,
 };

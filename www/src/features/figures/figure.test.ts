@@ -92,7 +92,11 @@ test.each([null, 'x', { stage: 9, setup: {} }])('the state %j gives a notice', a
 test('a received state waits for its step, and a deleted one starts afresh', async () => {
   const look = { view: 'detector', depth: 0 };
   const state = { stage: 1, setup: { isLocal: true, timeout: 10, interval: 4 } };
-  const { ui, text } = await open('detector', state, { isLesson: true, step: { look } });
+  const { ui, text } = await open('detector', state, {
+    isLesson: true,
+    shown: { look },
+    screen: 0,
+  });
   expect(await text()).toContain('Timeout: 3 s');
   look.depth = 1;
   expect(await text()).toMatch(/Goal reached.*every 4 s/);
@@ -102,9 +106,22 @@ test('a received state waits for its step, and a deleted one starts afresh', asy
   expect(await text()).toContain('every 4 s');
 });
 
+test('the screens around a step show its start and its result, which a later step does not inherit', async () => {
+  const guide = { isLesson: true, shown: { look: { view: 'hashing', depth: 2 } }, screen: -1 };
+  const { text, ui } = await open('hashing', undefined, guide);
+  expect(await text()).toContain('29%');
+  expect(await text()).not.toMatch(/Goal|per node/);
+  guide.screen = 0;
+  expect(await text()).toMatch(/Goal:.*1 token per node/);
+  guide.screen = 1;
+  expect(await text()).toContain('all 1,536 tokens');
+  Reflect.get(ui.figure, 'stop').call(ui.figure);
+  expect(ui.asked.hashing).toBeUndefined();
+});
+
 test('a prediction shows its setup, and the answer shows the result', async () => {
   const step = { look: { view: 'detector', depth: 1 }, ask: {} };
-  const guide = { isLesson: true, step, phase: 'asked' };
+  const guide = { isLesson: true, step, shown: step, screen: 0, phase: 'asked' };
   const { text } = await open('detector', undefined, guide);
   for (const phase of ['asked', 'over', 'asked']) {
     guide.phase = phase;

@@ -88,6 +88,8 @@ class FigureView<Setup, Result> implements ControllingView {
   #isTouched = false;
   /** Whether the lesson waits for a prediction, which the controls would give away. */
   #isAsking = false;
+  /** The lesson's screen when the figure was last drawn. */
+  #screen: number | undefined;
 
   constructor(
     private readonly app: Deps,
@@ -99,19 +101,27 @@ class FigureView<Setup, Result> implements ControllingView {
   }
 
   stop(): void {
+    // A later step of the lesson must not begin with this screen's example.
+    const { asked } = this.app.ui;
+    if ((this.#screen ?? 0) > 0 && asked[this.figure.id] === this.#published)
+      delete asked[this.figure.id];
     if (this.app.ui.figure === this) this.app.ui.figure = null;
   }
 
   get isChanged(): boolean {
     const { start, examples } = this.#current;
-    const isAnswered = this.app.guide.step?.ask && !this.#isAsking;
+    const { step, screen } = this.app.guide;
+    const isAnswered = screen > 0 || (step?.ask && !this.#isAsking);
     return !isSame(this.#state.setup, { ...start, ...(isAnswered && examples.at(-1)) });
   }
 
   template(): TemplateResult {
     this.#follow();
     const { figure } = this;
-    const { isPresented } = this.app.guide;
+    const { isPresented, isLesson, screen } = this.app.guide;
+    // A step's other screens only explain, and its earlier ones precede the terms of the caption.
+    const hasControls = !isLesson || screen === 0;
+    const hasCaption = !isLesson || screen >= 0;
     const drawn = this.#drawn;
     const scene = drawn && {
       ...drawn,
@@ -120,11 +130,14 @@ class FigureView<Setup, Result> implements ControllingView {
       change: this.#change,
     };
     const example = html`<button class="btn example" @click=${this.#showExample}>Show me</button>`;
-    const content = (scene: Scene<Setup, Result>) => html`
-      ${isPresented ? nothing : this.#goal()} <div class="drawing">${figure.picture(scene)}</div>
-      <p class="finding" data-announce>${figure.caption(scene)}</p>
+    const controls = (scene: Scene<Setup, Result>) => html`
       <div class="knobs" ?inert=${this.#isAsking}>${figure.controls(scene)}
         ${isPresented ? nothing : example}</div>`;
+    const content = (scene: Scene<Setup, Result>) => html`
+      ${isPresented || !hasControls ? nothing : this.#goal()}
+      <div class="drawing">${figure.picture(scene)}</div>
+      ${hasCaption ? html`<p class="finding" data-announce>${figure.caption(scene)}</p>` : nothing}
+      ${hasControls ? controls(scene) : nothing}`;
     return html`<section class="step-figure whole ${figure.id}" aria-label=${figure.name}
       aria-busy=${this.#isRunning} @keydown=${keepArrows}><div>
       ${this.app.guide.isLesson || this.app.ui.excerpt ? nothing : this.#stageMenu()}
@@ -162,9 +175,9 @@ class FigureView<Setup, Result> implements ControllingView {
   /** The stage that the article or the lesson's step prescribes, if any. */
   get #givenStage(): number | undefined {
     if (this.app.ui.excerpt) return this.app.ui.excerpt.stage;
-    const { isLesson, step } = this.app.guide;
-    if (!isLesson || step?.look?.view !== this.figure.id) return undefined;
-    return Math.min(this.figure.stages.length - 1, step.look.depth ?? 0);
+    const { isLesson, shown } = this.app.guide;
+    if (!isLesson || shown?.look?.view !== this.figure.id) return undefined;
+    return Math.min(this.figure.stages.length - 1, shown.look.depth ?? 0);
   }
 
   /** Takes up a state that somebody else has set, and the stage of the lesson's step. */
@@ -188,6 +201,22 @@ class FigureView<Setup, Result> implements ControllingView {
       this.#enter(early ?? this.#startOf(stage));
     }
     this.#followQuestion(stage !== undefined);
+    if (stage !== undefined) this.#followScreen();
+  }
+
+  /** The screens before a step's own describe the stage's start, and the later ones its last example. */
+  #followScreen(): void {
+    const { screen } = this.app.guide;
+    const previous = this.#screen;
+    const { start, examples } = this.#current;
+    this.#screen = screen;
+    // After a reload, the reader's own changes stay.
+    const isRestored = previous === undefined && !isSame(this.#state.setup, start);
+    if (screen === 0 || isRestored || (screen === previous && this.#isTouched)) return;
+    const setup = Object.assign({}, start, ...(screen > 0 ? examples : []));
+    if (!isSame(setup, this.#state.setup)) this.#enter({ ...this.#state, setup });
+    this.#shown = screen > 0 ? examples.length : 0;
+    this.#isTouched = false;
   }
 
   /** A prediction shows the start of its stage, and its answer shows the last example. */
@@ -241,7 +270,7 @@ class FigureView<Setup, Result> implements ControllingView {
 
   /** A lecturer who has used the controls needs no examples. */
   demonstrate(): boolean {
-    if (this.app.guide.step?.look?.view !== this.figure.id) return false;
+    if (this.app.guide.shown?.look?.view !== this.figure.id) return false;
     this.#follow();
     if (this.#isTouched || this.#shown >= this.#current.examples.length) return false;
     this.#showExample();
@@ -249,7 +278,7 @@ class FigureView<Setup, Result> implements ControllingView {
   }
 
   undoExample(): boolean {
-    if (this.app.guide.step?.look?.view !== this.figure.id) return false;
+    if (this.app.guide.shown?.look?.view !== this.figure.id) return false;
     this.#follow();
     if (this.#isTouched || this.#shown === 0) return false;
     const earlier = this.#current.examples.slice(0, this.#shown - 1);

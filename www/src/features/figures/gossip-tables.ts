@@ -56,10 +56,10 @@ export const tablesPicture = (exchange: Exchange, count: number): TemplateResult
     >${keyed(count, messages(exchange))}</section>
     ${exchange.tables.map((one) => table(one, exchange.pair))}</div>`;
 
-export function tablesCaption({ tables, pair }: Exchange): TemplateResult {
+export function tablesCaption({ tables, pair }: Exchange, isPresented = false): TemplateResult {
   if (!pair) {
     return html`Only A knows that ${JOINER} joined. Only B knows that ${LEAVER} left.
-      <b>Choose two nodes, and let them gossip.</b>`;
+      ${isPresented ? '' : html`<b>Choose two nodes, and let them gossip.</b>`}`;
   }
   const sentences = tables.flatMap((one) => {
     const news = newsFor(one);

@@ -155,7 +155,7 @@ const sizeControl = ({ setup: { nodes }, change }: Shown): TemplateResult =>
 
 interface Part {
   picture(result: Gossip): TemplateResult;
-  caption(result: Gossip): TemplateResult;
+  caption(result: Gossip, isPresented?: boolean): TemplateResult;
   controls(scene: Shown): TemplateResult;
 }
 
@@ -163,7 +163,7 @@ interface Part {
 const PARTS: readonly [Part, ...Part[]] = [
   {
     picture: ({ exchange, setup }) => tablesPicture(exchange, setup.pairs.length),
-    caption: ({ exchange }) => tablesCaption(exchange),
+    caption: ({ exchange }, isPresented) => tablesCaption(exchange, isPresented),
     controls: exchangeControls,
   },
   {
@@ -244,7 +244,7 @@ export const FIGURE: Figure<Setup, Gossip> = {
   ],
   run,
   picture: (scene) => partOf(scene).picture(scene.result),
-  caption: (scene) => partOf(scene).caption(scene.result),
+  caption: (scene) => partOf(scene).caption(scene.result, scene.isPresented),
   controls: (scene) => partOf(scene).controls(scene),
 };
 

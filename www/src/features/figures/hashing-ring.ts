@@ -44,9 +44,9 @@ function typedKey({ typed, ranges }: Hashing): SVGTemplateResult | typeof nothin
       transform="rotate(${typed.angle * DEGREES}) translate(0 ${-outside})" /></g>`;
 }
 
-/** The first hexadecimal digits of the hash values at each quarter of the ring. */
+/** How far round the ring each quarter lies, as the caption says it of the key. */
 const scale = (): SVGTemplateResult[] =>
-  ['00…', '40…', '80…', 'c0…'].map((text, i) => {
+  ['0%', '25%', '50%', '75%'].map((text, i) => {
     const { x, y } = polar(i / 4, RADIUS - (i % 2 ? 34 : 26));
     return svg`<text class="scale" x=${x} y=${y + 4}>${text}</text>`;
   });

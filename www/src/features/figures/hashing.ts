@@ -5,6 +5,7 @@ import { live } from 'lit/directives/live.js';
 import * as z from 'zod/mini';
 import { CART } from '../../state/content/scenarios';
 import { count, figure } from '../../state/text';
+import { markIcon } from '../../ui/marks';
 import { tintOf } from '../../ui/tint';
 import { type Figure, type Scene, viewOf } from './figure';
 import styles from './hashing.css?inline';
@@ -40,8 +41,8 @@ const hasMoved = ([before, after]: Owners): boolean => before !== after;
 const KEY: Part = {
   panel: ({ typed, setup }) =>
     typed
-      ? html`<div class="hash"><h2>MD5 hash of “${setup.key}”</h2>
-        <code><b>${typed.hash.slice(0, 2)}</b>${typed.hash.slice(2)}</code></div>`
+      ? html`<div class="hash"><h2>${markIcon('key')} Hash of “${setup.key}”</h2>
+        <code>${typed.hash}</code><small>A large number, in hexadecimal, from the hash function MD5</small></div>`
       : nothing,
   caption: ({ typed }) =>
     typed
@@ -84,8 +85,7 @@ const JOIN: Part = {
         ? `No key lies in ${NEWCOMER}’s short range, so none moves.`
         : `${NEWCOMER} takes keys only from ${nameOf(from)}, the next node clockwise.`;
     const needless = keys.filter(({ modulo }) => hasMoved(modulo) && modulo[1] < NODES).length;
-    return html`<b>${onRing}</b> Hash mod n ignores positions, so ${needless} of its moves are
-      between old nodes.`;
+    return html`<b>${onRing}</b> Under hash mod n, ${needless} keys even move between old nodes.`;
   },
   control: ({ setup: { joinsAt }, change }) =>
     slider({

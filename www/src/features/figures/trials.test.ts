@@ -111,7 +111,7 @@ test('every clock is its context’s maximum, with the coordinator’s next coun
         (one) => !isAhead(one) && one.cart.some((item) => !cart.includes(item)),
       );
       const version = {
-        name: `D${made.length + 1}`,
+        name: `V${made.length + 1}`,
         via,
         clock,
         cart,
@@ -136,8 +136,8 @@ test('every clock is its context’s maximum, with the coordinator’s next coun
 test('overwriting a sibling is no merge', async () => {
   const moves: Move[] = [...(CLOCKS.stages[2]?.start.moves ?? []), { client: 'Ann', via: 'C' }];
   const { result, caption, isReached } = await show(CLOCKS, 2, { moves });
-  expect([result.latest, isReached]).toEqual([['D5'], false]);
-  expect(caption).toContain('D4 is lost');
+  expect([result.latest, isReached]).toEqual([['V5'], false]);
+  expect(caption).toContain('V4 is lost');
 });
 
 const md5 = (key: string) => createHash('md5').update(key).digest('hex');

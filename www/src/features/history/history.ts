@@ -166,7 +166,7 @@ class HistoryView implements View {
     const { ui, guide } = this.app;
     const [history, [best]] = [this.#history, this.#keys];
     if (history?.key !== this.#key || best === undefined) return;
-    if (ui.room?.step || (guide.isLesson && guide.step?.look?.key)) return;
+    if (ui.room?.step || (guide.isLesson && guide.shown?.look?.key)) return;
     const isKept = ui.isKeyChosen && (history.total || this.#hasKey);
     this.#hasKey = true;
     if (!isKept) ui.select({ key: best });

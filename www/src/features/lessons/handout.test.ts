@@ -1,4 +1,5 @@
 import { expect, test } from 'vitest';
+import { plain } from '../../state/content/format';
 import { LESSONS } from '../../state/content/lessons';
 import { handout } from './handout';
 
@@ -36,6 +37,21 @@ test('a handout has the recap, the table, the terms and the answer to a quiz', (
   expect(answers).toContain('1: “Yes” Neither descends.');
 });
 
+test.each(LESSONS)(
+  'the handout of lesson $number has every screen, and its answers at the foot',
+  ({ scenario }) => {
+    const [body = '', answers = ''] = handout(scenario, '')
+      .replaceAll('&#62;', '>')
+      .split('<footer>');
+    for (const step of scenario.guide ?? []) {
+      const { before = [], after = [], ask, quiz } = step;
+      for (const { say } of [...before, step]) expect(body).toContain(plain(say));
+      for (const { say } of after) expect(ask || quiz ? answers : body).toContain(plain(say));
+      for (const { why = '' } of ask?.choices ?? []) expect(answers).toContain(plain(why));
+    }
+  },
+);
+
 test('lessons are numbered like their files, each with a question for a title', () => {
   const files = Object.keys(import.meta.glob('../../../content/lessons/*.json')).sort();
   const numbers = files.map((file) => Number(/\/(\d+)-/.exec(file)?.[1]));
@@ -43,6 +59,6 @@ test('lessons are numbered like their files, each with a question for a title', 
   for (const { title, note, minutes } of LESSONS) {
     expect(title).toContain('?');
     expect(note).toContain('The paper, section');
-    expect(minutes).toBeLessThan(15);
+    expect(minutes).toBeLessThan(20);
   }
 });

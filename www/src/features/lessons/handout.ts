@@ -1,6 +1,6 @@
 /** A lesson to print: its questions to answer by hand, then its terms and the answers. */
 
-import { plain, type Step, type Table, withAsk } from '../../state/content/format';
+import { plain, type Screen, type Step, type Table, withAsk } from '../../state/content/format';
 import { termsIn } from '../../state/content/glossary';
 import type { ScenarioJson } from '../../state/content/scenarios';
 
@@ -12,6 +12,7 @@ const STYLE = `
   li { margin-bottom: 2.4mm; break-inside: avoid; }
   ul { list-style: "☐  "; margin: 1mm 0; padding-left: 6mm; }
   ul li { margin: 0; }
+  li p { margin: 0 0 1.2mm; }
   .do { border-left: 1mm solid; padding-left: 3mm; }
   .recap { list-style: disc; }
   table { border-collapse: collapse; margin: 1mm 0; }
@@ -35,27 +36,35 @@ function tableOf({ columns, rows }: Table): string {
   return `<table><tr>${each('th', columns)}</tr>${body.join('')}</table>`;
 }
 
-function stepOf({ say, paper, ask, do: task, recap, table }: Step): string {
+function screenOf({ say, prompt, paper, table }: Screen): string {
+  const text = escaped(prompt ? `${say} ${prompt}` : say);
+  return `<p>${text}${paper ? ` (§${escaped(paper)})` : ''}</p>${table ? tableOf(table) : ''}`;
+}
+
+/** The screens after a question give its answer away, so they are printed with the answers. */
+function stepOf(step: Step): string {
+  const { before = [], after = [], ask, do: task, recap } = step;
   const choices = ask?.choices.map(({ text }) => text) ?? [];
   const parts = [
-    escaped(say),
-    paper && ` (§${escaped(paper)})`,
-    table && tableOf(table),
+    ...[...before, step].map(screenOf),
     recap && `<ul class="recap">${each('li', recap)}</ul>`,
-    ask && `<br><b>${escaped(ask.question)}</b><ul>${each('li', choices)}</ul>`,
+    ask && `<b>${escaped(ask.question)}</b><ul>${each('li', choices)}</ul>`,
     task && `<div class="do"><b>${escaped(task.task)}</b></div>`,
+    ...(ask ? [] : after.map(screenOf)),
   ];
   return `<li>${parts.filter(Boolean).join('')}</li>`;
 }
 
-function answerOf({ ask, quiz }: Step): string | undefined {
+function answerOf({ ask, quiz, after = [] }: Step, at: number): string {
   const right = quiz?.choices.find((choice) => choice.right);
-  return right ? `“${right.text}” ${right.why}` : ask?.wrong;
+  const answer = right ? `“${right.text}” ${right.why}` : ask?.wrong;
+  if (!answer) return '';
+  const rebuttals = ask?.choices.flatMap(({ text, why }) => (why ? `Not “${text}”: ${why}` : []));
+  return each('p', [`${at + 1}: ${answer}`, ...(rebuttals ?? [])]) + after.map(screenOf).join('');
 }
 
 /** The page as HTML; `address` is where the lesson can be played. */
 export function handout({ title = '', note = '', guide = [] }: ScenarioJson, address: string) {
-  const answers = guide.flatMap((step, i) => (answerOf(step) ? `${i + 1}: ${answerOf(step)}` : []));
   const terms = termsIn(guide).map(
     ({ term, definition }) => `<p><b>${escaped(term)}</b>: ${escaped(definition)}</p>`,
   );
@@ -63,7 +72,7 @@ export function handout({ title = '', note = '', guide = [] }: ScenarioJson, add
     <style>${STYLE}</style><h1>${escaped(title)}</h1><p>${escaped(note)}</p>
     <ol>${guide.map(withAsk).map(stepOf).join('')}</ol>
     ${terms.length ? `<div class="terms"><h2>Terms</h2>${terms.join('')}</div>` : ''}
-    <footer><h2>Answers</h2>${each('p', answers)}Dynamo is the store of the SOSP 2007 paper;
+    <footer><h2>Answers</h2>${guide.map(answerOf).join('')}Dynamo is the store of the SOSP 2007 paper;
     Amazon’s DynamoDB is another system. Run this lesson at ${escaped(address)}</footer></html>`;
 }
 

@@ -34,7 +34,8 @@ function shortcut(
   }
   if (key === ' ' && !onButton && isAnimated(guide)) return () => toggleAnimation(app);
   // In a task time is the reader's, to stop and to let go.
-  if (key === ' ' && !onButton && guide.phase !== 'task') return () => app.ui.guard(onward(app));
+  if (key === ' ' && !onButton && (guide.phase !== 'task' || guide.isIntro))
+    return () => app.ui.guard(onward(app));
   if (key === 'Backspace') return back;
   if (/^\d$/.test(key)) return () => app.ui.guard(guide.choose(Number(key) - 1));
   if (key.toLowerCase() === 'r') return () => app.ui.guard(guide.again());

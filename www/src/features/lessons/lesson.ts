@@ -3,14 +3,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { ref } from 'lit/directives/ref.js';
 import { sourcePage } from '../../../shared/source-page.ts';
-import { paperLink, type Step, tied } from '../../state/content/format';
+import { paperLink, type Screen, type Step, tied } from '../../state/content/format';
 import { numberOf } from '../../state/content/lecture';
 import { codeOf, LECTURE, lessonAfter, lessonOf, puzzlesOf } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
 import { OWN } from '../../state/content/subject';
 // A visitor's first kill must not wait for a download while the step plays on.
 import '../../state/detour';
-import { currentPart } from '../../state/lecture';
+import { adjacentStop, currentPart } from '../../state/lecture';
 import { bookmarkLecture } from '../../state/lecture-bookmark';
 import { slideOfLecture } from '../../state/lecture-place';
 import { TO_SHOP } from '../../state/place';
@@ -33,6 +33,7 @@ import { question } from './question';
 import { task } from './task';
 
 export { ringLine } from './ring-line';
+export { controlsOfTask } from './task-controls';
 
 const styled = new WeakSet<Node>();
 
@@ -48,15 +49,15 @@ function style(element?: Element): void {
 
 export function lesson(app: Deps, controls: unknown): TemplateResult {
   const { guide, speaker } = app;
-  const { step, steps, at, phase, scenario, detour } = guide;
-  if (!step) return html``;
+  const { step, shown, screen, steps, at, phase, scenario, detour } = guide;
+  if (!step || !shown) return html``;
   bookmarkLecture(app);
   const isWall = guide.isPresented;
   const slide = detour ? undefined : slideOfLecture(app);
-  const hasNoPicture = Boolean(step.quiz ?? step.recap) && !step.look && !step.table;
+  const hasNoPicture = Boolean(step.quiz ?? step.recap) && !shown.look && !shown.table;
   const isTextOnly = slide === 'summary' || (!detour && hasNoPicture);
   // A guide without a recap ends with its scenario's note.
-  const hasNote = guide.isLast && phase === 'over' && !steps.some((one) => one.recap);
+  const hasNote = guide.isLast && guide.isStepOver && !steps.some((one) => one.recap);
   const topic = at > 0 && scenario.title ? ` · ${splitTitle(scenario.title)[0]}` : '';
   const classes = [
     isWall && 'wall',
@@ -65,12 +66,14 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
     isTextOnly && 'text-only',
   ];
   const text = html`${title(app)}
-    <p class="told" data-announce>${withTerms(app.ui, step.say, section(step))}</p>`;
-  const work = () => html`${step.look?.clocks && phase !== 'asked' ? clockTable(app.run) : nothing}
-    ${recap(app, step)} ${step.recap && !isWall ? source(app) : nothing}
+    <p class="told" data-announce>${withTerms(app.ui, shown.say, section(shown))}</p>
+    ${shown.prompt && !isWall ? html`<p class="told prompt" data-announce>${withTerms(app.ui, shown.prompt)}</p>` : nothing}`;
+  const ownWork = () => html`${recap(app, step)} ${step.recap && !isWall ? source(app) : nothing}
     ${step.ask ? html`<h2 class="question" data-announce>${tied(step.ask.question)}</h2>` : nothing}
     ${question(app, step)} ${task(app, step)} ${controls}
-    ${app.ui.room?.votes?.() ?? nothing} ${offers(app)}
+    ${app.ui.room?.votes?.() ?? nothing}`;
+  const work = () => html`${shown.look?.clocks && phase !== 'asked' ? clockTable(app.run) : nothing}
+    ${screen === 0 ? ownWork() : nothing} ${offers(app)}
     ${hasNote ? html`<p class="source">${scenario.note}</p>` : nothing}`;
   return html`<section class="lesson ${classes.filter(Boolean).join(' ')}" aria-label="Lesson"
       ${ref(style)}>
@@ -86,9 +89,9 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
 
 /** A part of the lecture has its own title, because it covers less than its lesson. */
 function title(app: Deps): TemplateResult | typeof nothing {
-  const { at, scenario } = app.guide;
+  const { scenario } = app.guide;
   const part = currentPart(app);
-  if (at + 1 !== (part?.first ?? 1)) return nothing;
+  if (adjacentStop(app, -1)) return nothing;
   return html`<h2 class="title">${part ? `${numberOf(part)}. ${part.question}` : scenario.title}</h2>`;
 }
 
@@ -109,7 +112,7 @@ const LESSONS_ON_GOSSIP = [10, 11];
 function offers(app: Deps): TemplateResult | typeof nothing {
   const { guide, ui } = app;
   const number = lessonOf(guide.lesson)?.number;
-  if (!number || !guide.isLast || guide.phase !== 'over' || guide.isPresented || ui.room) {
+  if (!number || !guide.isLast || !guide.isStepOver || guide.isPresented || ui.room) {
     return nothing;
   }
   const open = (id: string) => ui.link({ subject: { kind: 'puzzle', id } });
@@ -168,7 +171,7 @@ function head(app: Deps, where: string): TemplateResult {
     ${lead}${others}</div>`;
 }
 
-const section = ({ paper }: Step): TemplateResult | typeof nothing =>
+const section = ({ paper }: Screen): TemplateResult | typeof nothing =>
   paper
     ? html` <a class="sec" href=${paperLink()} target="_blank" rel="noreferrer"
         title="Section ${paper} of the paper">§${paper}</a>`
@@ -195,26 +198,29 @@ function endLabel(lesson: string | undefined): string {
   return lessonAfter(lesson) ? 'Next lesson' : 'All lessons';
 }
 
-/** Back, repeat and Next keep their places from step to step. In a task, Skip replaces Next. */
+/** Back, repeat and Next keep their places from screen to screen. In a task, Skip replaces Next. */
 function buttons(app: Deps, step: Step): TemplateResult {
   const { guide, ui } = app;
-  const { phase, at, isAgain, isLast } = guide;
+  const { screen, isAgain, isLast } = guide;
+  // The other screens only have to be read.
+  const phase = screen === 0 ? guide.phase : 'over';
   const button = (label: string, action: () => Promise<void>) =>
     html`<button class="btn" @click=${() => ui.guard(action())}>${label}</button>`;
-  const isRunning = (step.at_ms ?? step.until) !== undefined;
+  const isRunning = screen === 0 && (step.at_ms ?? step.until) !== undefined;
   const isAboutToPlay = phase === 'entering' && isRunning && !step.ask && !step.do;
   const hasEnd = phase === 'playing' || isAboutToPlay;
   const after = isRevising(app)
     ? 'Back to the list'
     : isLast && (ui.guideExit?.label ?? endLabel(guide.lesson));
-  const label = hasEnd ? 'To the end' : (phase === 'over' && after) || 'Next';
+  const label = hasEnd ? 'To the end' : (guide.isStepOver && after) || 'Next';
   const { wait_ms } = app.going;
   const again = isRunning ? againLabel(app, step) : '';
   const press = () => ui.guard(hasEnd ? guide.toEnd() : onward(app));
   const next = html`<button class="go ${wait_ms ? 'soon' : ''}"
     .style=${wait_ms ? `--wait:${wait_ms}ms` : ''} aria-disabled=${phase === 'asked' && !ui.room}
     @click=${press}>${label}</button>`;
-  return html`<button class="btn" ?disabled=${at === 0} @click=${() => ui.guard(guide.back())}>Back</button>
+  return html`<button class="btn" ?disabled=${!adjacentStop(app, -1)}
+      @click=${() => ui.guard(guide.back())}>Back</button>
     ${again ? button(again, () => (isAgain ? guide.tryFresh() : guide.again())) : nothing}
     ${phase === 'task' ? taskButtons(app, 'btn') : next}`;
 }

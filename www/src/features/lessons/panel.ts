@@ -27,27 +27,36 @@ export function wayIn(app: Deps): TemplateResult | typeof nothing {
 }
 
 let loading: Promise<unknown> | undefined;
-let lesson: ((app: Deps, controls: unknown) => TemplateResult) | undefined;
-let ringLine: ((app: Deps, skipped: TemplateResult) => TemplateResult) | undefined;
+let loaded: typeof import('./lesson') | undefined;
+
+/** Returns a lesson's templates. Until they have loaded, it returns nothing, and renders again later. */
+function templates({ ui }: Pick<App, 'ui'>): typeof loaded {
+  if (loaded) return loaded;
+  loading ??= import('./lesson').then(
+    (module) => {
+      loaded = module;
+    },
+    () => ui.say(notLoaded('The lesson')),
+  );
+  void loading.then(() => loaded && ui.changed());
+  return undefined;
+}
 
 /** `controls` is the request form, where it belongs inside the panel. */
 export function guidePanel(app: Deps, controls: unknown = nothing): TemplateResult {
   if (app.guide.isList) return list(app);
-  if (lesson) return lesson(app, controls);
-  loading ??= import('./lesson').then(
-    (module) => {
-      lesson = module.lesson;
-      ringLine = module.ringLine;
-    },
-    () => app.ui.say(notLoaded('The lesson')),
-  );
-  void loading.then(() => lesson && app.ui.changed());
-  return html`<p class="lesson note">Loading…</p>`;
+  return templates(app)?.lesson(app, controls) ?? html`<p class="lesson note">Loading…</p>`;
 }
 
 /** It appears with the lesson's panel. */
 export const lineBelowRing = (app: Deps, skipped: TemplateResult): TemplateResult | undefined =>
-  ringLine?.(app, skipped);
+  loaded?.ringLine(app, skipped);
+
+/** Returns null unless the current step brings its own controls. */
+export function taskControls(app: App): TemplateResult | null {
+  if (!app.guide.isLesson || app.guide.step?.do?.controls === undefined) return null;
+  return templates(app)?.controlsOfTask(app) ?? html``;
+}
 
 function list(app: Deps): TemplateResult {
   const { guide } = app;

@@ -44,6 +44,7 @@ function verdict({ ui, guide }: Deps, step: Step, bet: number, truth: number): T
   const line = (label: string, text = '') =>
     html`<p>${label ? html`<b>${label}</b> ` : nothing}${withTerms(ui, text)}</p>`;
   const choices = step.quiz?.choices;
+  const rebuttal = truth >= 0 && bet !== truth && step.ask?.choices[bet]?.why;
   const lines = choices
     ? [
         bet >= 0 && bet !== truth ? line('Not quite.', choices[bet]?.why) : nothing,
@@ -54,7 +55,10 @@ function verdict({ ui, guide }: Deps, step: Step, bet: number, truth: number): T
           choices[truth]?.why,
         ),
       ]
-    : line('', verdictOf(step, { ...guide.trace, bet, truth }));
+    : [
+        rebuttal ? line('Not quite.', rebuttal) : nothing,
+        line('', verdictOf(step, { ...guide.trace, bet, truth })),
+      ];
   const rerun = html`<div class="offers"><button class="btn" @click=${() => ui.guard(guide.again())}
     >Use the lesson’s own run</button></div>`;
   return html`<div class="why2" data-announce ${ref(revealed)}>${lines}

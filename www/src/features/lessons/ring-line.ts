@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { settingsNote } from '../../state/content/settings-note';
 import { isAnimated, isMoving, toggleAnimation } from '../../state/ways';
+import { newMarks } from './new-marks';
 import type { Deps } from './panel';
 
 const INVITATION = 'What if? Click a node to kill it.';
@@ -48,7 +49,11 @@ function pause(app: Deps): TemplateResult | typeof nothing {
 
 /** `skipped` is the note about idle time. */
 export function ringLine(app: Deps, skipped: TemplateResult): TemplateResult {
-  const settings = settingsNote(app.guide.steps, app.guide.at);
+  const { steps, at, step, shown, isIntro } = app.guide;
+  // The screens before a change of settings lead up to it.
+  const isEarly = isIntro && step?.with !== undefined;
+  const settings = shown?.table || isEarly ? '' : settingsNote(steps, at);
+  const key = newMarks(app);
   return html`<div class="lesson-time"><b>${settings && `This run: ${settings}`}</b>
-    ${invitation(app)}${skipped} ${pause(app)}</div>`;
+    ${key ?? invitation(app)}${skipped} ${pause(app)}</div>`;
 }

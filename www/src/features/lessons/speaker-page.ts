@@ -5,10 +5,11 @@ import { whatIfTitle } from '../../account/title';
 import { detourText } from '../../account/what-if';
 import type { App } from '../../state/app';
 import { plain, type Step, verdictOf } from '../../state/content/format';
-import { numberOf, partAfter } from '../../state/content/lecture';
+import { LECTURE_PARTS, numberOf, partAfter } from '../../state/content/lecture';
 import { lectureAfter, lessonOf } from '../../state/content/lessons';
+import { screenOf } from '../../state/content/screens';
 import { actionFor } from '../../state/keys';
-import { endsPart } from '../../state/lecture';
+import { adjacentStop, currentPart } from '../../state/lecture';
 import { lectureBookmark, nameOf } from '../../state/lecture-bookmark';
 import { isInShortLecture, slideOfLecture } from '../../state/lecture-place';
 import { plainText } from '../../state/node-marks';
@@ -87,12 +88,11 @@ function speakerPage(app: Deps, passed: number): TemplateResult {
   const { guide } = app;
   const { step, steps, at } = guide;
   if (!step) return alone();
-  const lesson = lessonOf(guide.lesson);
-  const number = lesson?.number;
+  const number = lessonOf(guide.lesson)?.number;
   const clock = new Date().toLocaleTimeString([], { hour: '2-digit', minute: '2-digit' });
   const minutes = Math.floor(passed / MINUTE_MS);
   return html`<header><b>${number ? `Lesson ${number}, ` : ''}step ${at + 1} of ${steps.length}</b>
-      <span>${lesson ? `this lesson: about ${lesson.minutes} min` : nothing}</span>
+      <span>${plan(app)}</span>
       <span>${minutes} min since the start</span>
       <b role="timer" aria-label="Time of day">${clock}</b></header>
     <main>
@@ -102,11 +102,22 @@ function speakerPage(app: Deps, passed: number): TemplateResult {
     ${controls(app)}</main>`;
 }
 
+/** The minutes of the lecture's part, or else of the whole lesson. */
+function plan(app: Deps): string {
+  const part = currentPart(app);
+  const lesson = lessonOf(app.guide.lesson);
+  if (!part) return lesson ? `this lesson: about ${lesson.minutes} min` : '';
+  const end = LECTURE_PARTS.slice(0, numberOf(part)).reduce((sum, one) => sum + one.minutes, 0);
+  return `part ${numberOf(part)}: ${part.minutes} min, until minute ${end}`;
+}
+
 function onScreen(app: Deps, step: Step): TemplateResult {
   const [{ detour }, slide] = [app.guide, slideOfLecture(app)];
   if (slide && !detour) return html`<p class="now">The lecture’s ${slide}.</p>`;
   if (detour)
     return html`<h2>${plainText(whatIfTitle(app.run, detour.moves))}</h2><p class="now">${plainText(detourText(app.run, detour))}</p>`;
+  const { screen } = app.guide;
+  if (screen !== 0) return html`<p class="now">${plain(screenOf(step, screen).say)}</p>`;
   return html`<p class="now">${plain(step.say)}</p>${recap(step)}
     ${question(app, step)} ${task(step)}`;
 }
@@ -129,7 +140,8 @@ function question(app: Deps, step: Step): TemplateResult | typeof nothing {
   };
   return html`<h2>${ask.question}</h2><ol>${ask.choices.map(({ text }, i) => row(text, i))}</ol>
     <p class="answer"><b>${trace.truth === null ? 'The answer to come' : 'The answer'}.</b>
-      ${plain(trace.truth === -1 ? verdictOf(step, trace) : ask.wrong)}</p>`;
+      ${plain(trace.truth === -1 ? verdictOf(step, trace) : ask.wrong)}</p>
+    ${ask.choices.map(({ why }, i) => (why ? html`<p class="answer"><b>Not ${i + 1}.</b> ${plain(why)}</p>` : nothing))}`;
 }
 
 const recap = ({ recap = [] }: Step): TemplateResult[] =>
@@ -161,16 +173,17 @@ function afterLesson(lesson?: string): string {
 }
 
 function next(app: Deps): TemplateResult {
-  const { steps, at, lesson } = app.guide;
+  const { steps, lesson } = app.guide;
   const [slide, isShort] = [slideOfLecture(app), isInShortLecture(app)];
   const bookmark = slide === 'outline' && lectureBookmark(app.ui);
   if (bookmark) return html`<p>Resume at ${nameOf(bookmark)}.</p>`;
-  const step = steps[slide === 'outline' ? at : at + 1];
-  if (!step || (isShort && endsPart(app))) {
+  const stop = slide === 'outline' ? app.guide : adjacentStop(app, 1);
+  const step = stop && steps[stop.at];
+  if (!step) {
     return html`<p>${slide ? 'The end.' : (isShort ? afterPart : afterLesson)(lesson)}</p>`;
   }
-  const more = step.ask?.question ?? step.do?.task;
-  return html`<p>${plain(step.say)}</p>${more ? html`<p><b>${more}</b></p>` : nothing}`;
+  const more = stop.screen === 0 && (step.ask?.question ?? step.do?.task);
+  return html`<p>${plain(screenOf(step, stop.screen).say)}</p>${more ? html`<p><b>${more}</b></p>` : nothing}`;
 }
 
 function controls(app: Deps): TemplateResult {
@@ -192,11 +205,11 @@ function controls(app: Deps): TemplateResult {
         ? html`<button @click=${() => app.ui.guard(guide.tryFresh())}>Try on a new ring</button>`
         : nothing
     }
-    ${guide.canShow ? skip : nothing}
+    ${guide.canShow && !guide.isIntro ? skip : nothing}
     <button aria-pressed=${app.going.isOn} @click=${play}>Play</button>
     <button aria-pressed=${app.speaker.isDark} @click=${() => app.speaker.darken()}
       >Blank screen</button>
-    <button class="next" @click=${on}>${aside ?? labels[guide.phase] ?? 'Next'}</button></footer>
+    <button class="next" @click=${on}>${aside ?? labels[guide.isIntro ? '' : guide.phase] ?? 'Next'}</button></footer>
     <p class="keys">A clicker works here too. Space or Page Down: next. Page Up: back. 1 to 4: the
       class’s answer. B or full stop: blank the screen. Esc: end.</p>`;
 }

@@ -37,7 +37,7 @@ function table(app: Deps, { columns, rows }: Table): TemplateResult {
 export const view: MakeView = (app) => ({
   styles,
   template() {
-    const shown = (app.ui.room?.step ?? app.guide.step)?.table;
+    const shown = (app.ui.room?.step ?? app.guide.shown)?.table;
     return html`<section class="step-table whole" aria-label="Table" tabindex="0"
       >${shown ? table(app, shown) : nothing}</section>`;
   },

@@ -22,7 +22,7 @@ const BUTTONS = {
 const NODE_BUTTONS_MAX = 7;
 const LABELS = { key: 'Key', value: 'Value', via: 'Node', context: 'Context' };
 
-export class TaskControls {
+class TaskControls {
   /** The reader's choices in the current attempt, by control and field. */
   #choices = new Map<Control, Partial<Record<Field, string>>>();
   #isolated = new Set<string>();
@@ -30,11 +30,6 @@ export class TaskControls {
 
   constructor(private readonly app: Deps) {
     app.session.on('pulled', () => this.#followSolution());
-  }
-
-  /** Whether the current step brings its own controls. */
-  get isOffered(): boolean {
-    return this.app.guide.isLesson && this.app.guide.step?.do?.controls !== undefined;
   }
 
   template(): TemplateResult {
@@ -174,4 +169,13 @@ export class TaskControls {
       ui.select({ key: op.key });
     }
   }
+}
+
+/** Each page keeps its reader's choices. */
+const byGuide = new WeakMap<Deps['guide'], TaskControls>();
+
+export function controlsOfTask(app: Deps): TemplateResult {
+  const controls = byGuide.get(app.guide) ?? new TaskControls(app);
+  byGuide.set(app.guide, controls);
+  return controls.template();
 }

@@ -44,7 +44,7 @@ function goesBack(reader: TaskReader): boolean {
 
 /** For each lesson: the nodes that a reader may click, solutions, and what the task asks for. */
 const TASKS: Record<number, [clicks: string, solution: string, isRight: Judge]> = {
-  1: ['', 'put Kim C', (it) => oks(it, 'put').some((op) => op.via === op.coordinator)],
+  1: ['', 'put Ben C', (it) => oks(it, 'put').some((op) => op.via === op.coordinator)],
   2: [
     'ABE',
     'crash B;put Ann A|crash A;put Ann B',

@@ -57,6 +57,7 @@ class Merkle implements View {
   #depth = Number.POSITIVE_INFINITY;
   /** The lesson's step that `#depth` was last set for. */
   #step: Step | undefined;
+  #look: Step['look'];
   /** The snapshot for which a differing key was last searched. */
   #searched: unknown;
 
@@ -86,8 +87,11 @@ class Merkle implements View {
       () => answers?.trees,
     );
     const step = guide.isLesson ? guide.step : undefined;
-    if (step !== this.#step) this.#depth = (step?.look?.depth ?? Number.POSITIVE_INFINITY) + 1;
+    const look = step && guide.shown?.look;
+    if (step !== this.#step || look !== this.#look)
+      this.#depth = (look?.depth ?? Number.POSITIVE_INFINITY) + 1;
     this.#step = step;
+    this.#look = look;
     const none = trees === null ? 'With one replica of each key, there is nothing to compare.' : '';
     const view = html`<section class="merkle whole" aria-label="Merkle trees" tabindex="0"
       >${trees ? this.#both(trees) : html`<p class="none">${none}</p>`}</section>`;
@@ -99,7 +103,7 @@ class Merkle implements View {
     const { run, ui, session } = this.#app;
     const { snap } = run;
     const isEqual = snap?.answers?.trees?.differing === 0;
-    if (!this.#step || this.#step.look?.key || !isEqual || snap === this.#searched) return;
+    if (!this.#step || this.#look?.key || !isEqual || snap === this.#searched) return;
     this.#searched = snap;
     const search = async () => {
       const key = await session.ask('difference', { key: '' });

@@ -40,7 +40,7 @@ class TreeView implements View {
     const names = (run.snap?.answers?.trees?.sides ?? []).map(({ node }) => run.nodeName(node));
     const [left, right] = names.map((name) => run.snap?.state.nodes[name]?.keys);
     const tree = left && right ? binaryTree([left, right], this.#key) : null;
-    const depth = (guide.isLesson ? guide.step?.look?.depth : ui.room?.step?.depth) ?? LEAF_DEPTH;
+    const depth = (guide.isLesson ? guide.shown?.look?.depth : ui.room?.step?.depth) ?? LEAF_DEPTH;
     return html`<section class="binary-tree whole" aria-label="A Merkle tree" tabindex="0">
       ${tree ? this.#tree(tree, names, depth) : UNAVAILABLE}
     </section>`;

@@ -13,6 +13,7 @@ export const PLACE_PARAMETERS = [
   'scenario',
   'lesson',
   'step',
+  'screen',
   'puzzle',
   'view',
   'editor',

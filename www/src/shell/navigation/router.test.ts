@@ -135,7 +135,7 @@ test('Back from a tool returns to a lesson’s layout and view, but not to an ea
   await go({ layout: 'explore', view: 'futures' });
   await back();
   expect(shown()).toEqual(before);
-  await app.guide.next();
+  await app.guide.jump(1);
   await back();
   expect(shown()).toMatchObject({ step: 1, view: 'hashing' });
 });
@@ -143,7 +143,7 @@ test('Back from a tool returns to a lesson’s layout and view, but not to an ea
 test('a script that loads a run leaves the lesson and its figure, and the lesson resumes', async () => {
   const { app, go, shown } = await openTab();
   await go(toLesson(6));
-  await app.guide.next();
+  await app.guide.jump(1);
   const before = shown();
   expect(before.view).toBe('clocks');
   await app.actions.load(SCENARIO);
@@ -202,7 +202,7 @@ test('the address names the view of a lesson, unless the step has chosen it', as
   const named = () => paramsOf(app.ui.place, app.guide.views).view;
   await go({ ...toLesson(6), view: 'merkle' });
   expect(named()).toBe('merkle');
-  await app.guide.next();
+  await app.guide.jump(1);
   expect([app.ui.view, named()]).toEqual(['clocks', undefined]);
   app.ui.showView('');
   expect(named()).toBe('ring');

@@ -136,7 +136,8 @@ export class Router {
     try {
       await this.#enterStage(to);
     } finally {
-      ui.revisitedStep = to.run === undefined ? '' : `${guide.lesson}.${guide.at + 1}`;
+      ui.revisitedStep =
+        to.run === undefined ? '' : `${guide.lesson}.${guide.at + 1}.${guide.screen}`;
     }
   }
 

@@ -8,6 +8,7 @@ import { isLessonUnchanged, stepQuery } from '../../features/share/step-link';
 import type { App } from '../../state/app';
 import { type Step, verdictOf } from '../../state/content/format';
 import { LESSONS } from '../../state/content/lessons';
+import { screensOf } from '../../state/content/screens';
 import { storedAnswers, storedProgress } from '../../state/guide/done';
 import { toLesson, toStep } from '../../state/place';
 import { clickOn } from '../../state/ways';
@@ -49,12 +50,60 @@ test.each(LESSONS)(
     });
     await go(toStep(number, first + 1));
     for (const at of [first, ...others]) {
-      await app.guide.jump(at);
+      await app.guide.jump(at, screensOf);
       expect(stateOf(app), `${[first, ...others]}`).toEqual(read[at]);
       expect(isLessonUnchanged(app), `step ${at + 1}`).toBe(true);
     }
   },
 );
+
+test.each(LESSONS.slice(0, 7))(
+  'in lesson $number, Back and a reload show each screen as reading did',
+  async ({ number }) => {
+    let tab = await openTab();
+    await tab.go({ ...toLesson(number), isPresented: true });
+    const sight = ({ guide, run, ui }: App) =>
+      `${guide.at + 1}.${guide.screen} at ${run.frame.now}: ${guide.step?.look ? ui.view : ''}`;
+    const read = new Map<string, string>();
+    for (const { guide } = tab.app; !guide.step?.recap; await clickOn(tab.app)) {
+      read.set(`${guide.at}.${guide.screen}`, sight(tab.app));
+    }
+    const sights = [...read.values()].reverse();
+    expect(sights).toHaveLength(
+      tab.app.guide.steps.slice(0, tab.app.guide.at).flatMap(screensOf).length,
+    );
+    for (const [count, expected] of sights.entries()) {
+      await tab.app.guide.back();
+      if (count % 5 === 0) tab = await tab.reload();
+      expect(sight(tab.app)).toBe(expected);
+    }
+  },
+  60_000,
+);
+
+test.each([
+  ['3', undefined, '-1 asked'],
+  ['3', '2', '0 asked'],
+  // The screens after a question would give its answer away.
+  ['3', '4', '0 asked'],
+  ['9', '4', '2 over'],
+  ['9', '99', '0 over'],
+])('a link to step %s and screen %s opens at %s', async (step, screen, expected) => {
+  const { app } = await (await openPage()).enter({ lesson: '1', step, screen });
+  expect(`${app.guide.screen} ${app.guide.phase}`).toBe(expected);
+  expect([app.guide.at + 1, storedAnswers()]).toEqual([Number(step), {}]);
+});
+
+test('before its own screen, a step takes no answer, and a script still moves its run', async () => {
+  const { app, go } = await openTab();
+  await go(toStep(2, 3));
+  await app.guide.choose(0);
+  expect([app.guide.screen, app.guide.trace?.bet]).toEqual([-1, null]);
+  await go(toStep(2, 1));
+  expect([app.guide.screen, app.run.frame.now]).toEqual([-1, 998]);
+  await app.playback.seek(1010);
+  await vi.waitFor(() => expect([app.guide.screen, app.run.frame.now]).toEqual([0, 1010]));
+});
 
 test('the shared address opens the step, until a command changes the lesson', async () => {
   const tab = await openTab();

@@ -20,6 +20,8 @@ export interface Choice {
   text: string;
   /** At the end of the step this is so for exactly one of the choices. */
   when: Predicate;
+  /** Why it is wrong. */
+  why?: string;
 }
 
 export interface ScriptEntry {
@@ -59,11 +61,22 @@ export interface Table {
   rows: { cells: string[]; lesson?: number }[];
 }
 
-export interface Step {
+export interface Screen {
   say: string;
+  /** What a reader can try. A presentation omits it. */
+  prompt?: string;
   /** A section of the paper. */
   paper?: string;
   look?: Look;
+  table?: Table;
+}
+
+/** A step is also its own main screen. */
+export interface Step extends Screen {
+  /** Shown while the run waits at the step's start. */
+  before?: Screen[];
+  /** Shown once the step is over. */
+  after?: Screen[];
   from_ms?: number;
   with?: Record<string, unknown>;
   at_ms?: number;
@@ -73,7 +86,6 @@ export interface Step {
   try_again?: number;
   quiz?: Quiz;
   recap?: string[];
-  table?: Table;
 }
 
 /** Matches `[[term]]` and `[[term|shown text]]`. */
@@ -99,13 +111,13 @@ export interface Goal {
 }
 
 /**
- * A guide without a moment, a speed or a question leaves time to its reader: it is a list of tasks
+ * A guide without a moment, a speed, a question or screens leaves time to its reader: it is a list of tasks
  * that tick themselves while the ring lives on.
  */
 export const isList = (steps: readonly Step[]): boolean =>
   steps.every(
-    ({ from_ms, at_ms, look, ask, quiz }) =>
-      (from_ms ?? at_ms ?? look?.speed_ms ?? ask ?? quiz) === undefined,
+    ({ from_ms, at_ms, look, ask, quiz, before, after }) =>
+      (from_ms ?? at_ms ?? look?.speed_ms ?? ask ?? quiz ?? before ?? after) === undefined,
   );
 
 /** Whether the run goes on in it. */
@@ -144,17 +156,19 @@ export const FIGURES: readonly unknown[] = [
 ];
 export const wordsOf = (text: string): number => plain(text).split(/\s+/).length;
 
-/** About how long a person takes for it. */
+/** About how long a person takes for all of its screens. */
 export function minutesOf(steps: readonly Step[]): number {
   let minutes = 0;
   let now = 0;
   for (const step of steps.map(withAsk)) {
-    const { say, look, from_ms, at_ms, ask, do: task, with: settings, recap = [] } = step;
+    const { look, from_ms, at_ms, ask, do: task, with: settings, recap = [] } = step;
+    const screens = [...(step.before ?? []), step, ...(step.after ?? [])];
+    const texts = screens.flatMap(({ say, prompt }) => (prompt ? [say, prompt] : say));
     now = from_ms ?? (settings ? 0 : now);
     const end = at_ms ?? now;
     const asked = ask ? [ask.question, ...ask.choices.map(({ text }) => text), ask.right] : [];
     minutes +=
-      wordsOf([say, ...asked, ...recap].join(' ')) / WORDS_A_MINUTE +
+      wordsOf([...texts, ...asked, ...recap].join(' ')) / WORDS_A_MINUTE +
       (end - now) / (look?.speed_ms ?? 100) / 60;
     minutes += (ask ? ASK_MIN : 0) + (task ? TASK_MIN : 0);
     if (!ask && FIGURES.includes(look?.view)) minutes += FIGURE_MIN;

@@ -1,10 +1,16 @@
-/** The lecture of 45 minutes, as a list of the lessons' steps. */
+/** The lecture of 45 minutes, as a selection of the lessons' screens. */
+
+import type { Step } from './format';
+import { screensOf } from './screens';
 
 export interface LecturePart {
   lesson: number;
-  /** Its first and last steps in the lesson, counted from 1. */
-  first: number;
-  last: number;
+  /** Its steps in the lesson, counted from 1. None is a task, because a class has no controls. */
+  steps: readonly number[];
+  /** By step, the screens that it skips, as `screens.ts` numbers them. */
+  skips?: Readonly<Record<number, readonly number[]>>;
+  /** The first part's minutes include the outline, and the last part's the summary. */
+  minutes: number;
   /** Its title, and its line in the outline. */
   question: string;
   /** Its line in the summary. */
@@ -14,54 +20,67 @@ export interface LecturePart {
 export const LECTURE_PARTS: readonly LecturePart[] = [
   {
     lesson: 1,
-    first: 1,
-    last: 9,
+    steps: [1, 2, 3, 4, 5, 8],
+    skips: { 3: [2] },
+    minutes: 9,
     question: 'Which nodes store a cart?',
-    answer: 'Consistent hashing gives each key N replicas, and gossip spreads the membership.',
+    answer: 'Consistent hashing puts each key on N replicas.',
   },
   {
     lesson: 2,
-    first: 1,
-    last: 6,
+    steps: [1, 2, 3, 4, 5],
+    minutes: 7,
     question: 'What if a node dies?',
-    answer: 'Each node detects failures by itself, and a sloppy quorum uses fallback nodes.',
+    answer: 'A sloppy quorum skips dead nodes, and uses fallback nodes.',
   },
   {
     lesson: 3,
-    first: 1,
-    last: 1,
+    steps: [1],
+    minutes: 2,
     question: 'How does a node catch up?',
-    answer: 'Hinted handoff delivers the write when the replica recovers.',
+    answer: 'Hinted handoff delivers the writes that a replica has missed.',
   },
   {
     lesson: 4,
-    first: 1,
-    last: 3,
+    steps: [1, 2],
+    minutes: 3,
     question: 'How many nodes must answer?',
-    answer: 'R + W > N makes quorums overlap, but only among the same N nodes.',
+    answer: 'R + W > N makes quorums overlap, as long as nothing fails.',
   },
   {
     lesson: 5,
-    first: 1,
-    last: 8,
+    steps: [1, 2, 3, 4, 5, 7],
+    minutes: 7,
     question: 'Does every read see the last write?',
     answer: 'In a partition Dynamo stays available, so a read can be stale.',
   },
   {
     lesson: 6,
-    first: 1,
-    last: 8,
+    steps: [1, 2, 5, 6, 7],
+    skips: { 6: [1] },
+    minutes: 8,
     question: 'What if a cart changes in two places?',
-    answer: 'Vector clocks detect concurrent versions, and the application merges them.',
+    answer: 'Vector clocks detect siblings, and the application merges them.',
   },
   {
     lesson: 8,
-    first: 5,
-    last: 6,
-    question: 'Who notices an outdated copy?',
-    answer: 'Read repair, and anti-entropy with Merkle trees, update stale replicas.',
+    steps: [5, 6, 7],
+    minutes: 5,
+    question: 'Who notices a stale copy?',
+    answer: 'Read repair and anti-entropy update stale replicas.',
+  },
+  {
+    lesson: 10,
+    steps: [1, 2, 3],
+    minutes: 4,
+    question: 'How does every node know the ring?',
+    answer: 'Gossip spreads the membership, with nobody in charge.',
   },
 ];
+
+/** Returns the screens of a step that a part shows. `at` counts from 0. */
+export const screensIn = ({ steps, skips }: LecturePart, step: Step, at: number): number[] =>
+  steps.includes(at + 1) ? screensOf(step).filter((one) => !skips?.[at + 1]?.includes(one)) : [];
 
 export const partOf = (id?: string): LecturePart | undefined =>
   LECTURE_PARTS.find(({ lesson }) => String(lesson) === id);

@@ -2,6 +2,7 @@
 
 import { type Passage, rowText } from '../../../shared/passage.ts';
 import { plain, type Step, withoutExamLabel } from './format.ts';
+import { screenOf, screensOf } from './screens.ts';
 import { settingsNote } from './settings-note.ts';
 
 /** Wrong choices are left out, because a hit would show them as statements. */
@@ -36,11 +37,14 @@ export function stepPassages(
   { title = '', guide = [] }: { title?: string; guide?: readonly Step[] },
 ): Passage[] {
   return guide.flatMap((step, at) =>
-    textsOf(step).map((text) => ({
-      source: 'Course',
-      title: `Step ${number}.${at + 1}: ${title.split(': ')[0]}${settingsOf(guide, at)}`,
-      href: `../?lesson=${number}&step=${at + 1}`,
-      text: plain(text),
-    })),
+    screensOf(step).flatMap((screen, index) => {
+      const { say } = screenOf(step, screen);
+      return (screen === 0 ? textsOf(step) : [say]).map((text) => ({
+        source: 'Course',
+        title: `Step ${number}.${at + 1}: ${title.split(': ')[0]}${settingsOf(guide, at)}`,
+        href: `../?lesson=${number}&step=${at + 1}${index > 0 ? `&screen=${index + 1}` : ''}`,
+        text: plain(text),
+      }));
+    }),
   );
 }

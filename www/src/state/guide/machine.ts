@@ -6,6 +6,8 @@
  *                        ├────→ task ──→ playing (Show me, Skip)
  *                        │        └────────────→ over
  *                        └────→ playing or over
+ *
+ * A step is in its phase from its first screen on. On those before its own, the row `intro` applies.
  */
 
 /**
@@ -33,8 +35,8 @@ export type Command =
 /** The methods of `Transitions` that a command can start. */
 export type Transition =
   | 'enterCurrent'
-  | 'enterNext'
-  | 'enterPrevious'
+  | 'forward'
+  | 'backward'
   | 'jump'
   | 'restart'
   | 'answer'
@@ -47,17 +49,18 @@ export type Transition =
   | 'reopenTask';
 
 const IN_STEP = {
-  back: 'enterPrevious',
+  back: 'backward',
   jump: 'jump',
   again: 'restart',
   rewound: 'reopenTask',
 } as const;
 
-export const TRANSITIONS: Record<Phase, Partial<Record<Command, Transition>>> = {
+export const TRANSITIONS: Record<Phase | 'intro', Partial<Record<Command, Transition>>> = {
   closed: {},
   ready: { start: 'enterCurrent', next: 'enterCurrent' },
   // Commands wait while a step is entered, so they meet this phase only if entering has failed.
-  entering: { next: 'enterCurrent', again: 'enterCurrent', back: 'enterPrevious' },
+  entering: { next: 'enterCurrent', again: 'enterCurrent', back: 'backward' },
+  intro: { ...IN_STEP, next: 'forward', reached: 'conclude' },
   asked: { ...IN_STEP, choose: 'answer' },
   task: { ...IN_STEP, show: 'demonstrate', skip: 'skip', reached: 'conclude' },
   playing: {
@@ -67,5 +70,5 @@ export const TRANSITIONS: Record<Phase, Partial<Record<Command, Transition>>> = 
     reached: 'conclude',
     unchoose: 'askAgain',
   },
-  over: { ...IN_STEP, unchoose: 'askAgain', next: 'enterNext', fresh: 'repeatOnNewRing' },
+  over: { ...IN_STEP, unchoose: 'askAgain', next: 'forward', fresh: 'repeatOnNewRing' },
 };

@@ -92,6 +92,8 @@ export interface Suspended {
 export interface Reading {
   scenario: ScenarioJson;
   at: number;
+  /** Absent on the step's own screen. */
+  screen?: number;
   phase: Phase;
   traces: Trace[];
   /** Where to come back to after a fresh ring. */

@@ -1,8 +1,9 @@
 /** Where a reader stands in a guide. Only `Transitions` moves it from phase to phase. */
 
 import type { Command } from '../../engine/actions';
-import { isList, isTimed, type ScriptEntry, type Step } from '../content/format';
+import { isList, isTimed, type Screen, type ScriptEntry, type Step } from '../content/format';
 import type { ScenarioJson } from '../content/scenarios';
+import { screenOf } from '../content/screens';
 import { lessonIdOf, OWN, type Subject } from '../content/subject';
 import type { Outlook } from '../outlook/outlook';
 import type { Attempt } from './attempt';
@@ -36,6 +37,8 @@ export class GuideState {
   subject: Subject = OWN;
   steps: readonly Step[] = [];
   at = 0;
+  /** The step's screen, as `content/screens.ts` numbers them. */
+  screen = 0;
   phase: Phase = 'closed';
   /** The step that a jump leads to, while the steps before it run unseen. */
   jumpTarget: number | null = null;
@@ -91,6 +94,21 @@ export class GuideState {
     return this.steps[this.at];
   }
 
+  /** The text and the picture of the present screen. */
+  get shown(): Screen | undefined {
+    return this.step && screenOf(this.step, this.screen);
+  }
+
+  /** Whether the step's question, task or run is still to come. */
+  get isIntro(): boolean {
+    return this.screen < 0 && this.isLesson && this.phase !== 'entering';
+  }
+
+  /** Whether Next leaves the step. */
+  get isStepOver(): boolean {
+    return this.phase === 'over' && this.screen >= (this.step?.after?.length ?? 0);
+  }
+
   get trace(): Trace | undefined {
     return this.traces[this.at];
   }
@@ -104,7 +122,9 @@ export class GuideState {
   /** The views that this step shows by itself. A step that names none keeps an earlier step's. */
   get views(): string[] {
     if (!this.isLesson) return [];
-    if (this.step?.table) return ['table'];
+    const { table, look } = this.shown ?? {};
+    if (table) return ['table'];
+    if (look?.view && look !== this.step?.look) return [look.view];
     const named = this.steps
       .slice(0, this.at + 1)
       .map(({ look, ask }) => [look?.view, ask?.look?.view].flatMap((view) => view ?? []));
@@ -142,6 +162,7 @@ export class GuideState {
     const { scenario, at, phase, traces, isFresh, isPresented } = this;
     const { isHinted = false, hasActed: isMoving = false } = this.attempt ?? {};
     const home = this.suspended ?? { script: '', at_ms: 0 };
-    return { scenario, at, phase, traces, home, isFresh, isHinted, isMoving, isPresented };
+    const place = { at, ...(this.screen !== 0 && { screen: this.screen }), phase };
+    return { scenario, ...place, traces, home, isFresh, isHinted, isMoving, isPresented };
   }
 }

@@ -8,9 +8,10 @@ const ANY_RING = 'Click a node and kill it, then put something in the cart';
 
 export const taskOf = (step: Step): string => plain(step.do?.task ?? step.say);
 
-export function lineOf({ step, phase, isList, scenario }: Guide): string {
+export function lineOf({ step, shown, screen, phase, isList, scenario }: Guide): string {
   if (!step || phase === 'ready') return scenario.title ?? '';
   if (isList) return phase === 'over' ? END : taskOf(step);
+  if (screen !== 0) return plain(shown?.say ?? '');
   if (phase === 'task' && step.do) return step.do.task;
   return phase === 'asked' && step.ask ? step.ask.question : plain(step.say);
 }

@@ -131,12 +131,15 @@ function activity(app: Deps, g: Geometry, { op, news, handoff }: Focus, size: nu
   if (!isShown(g, run.nodeIndex(op.coordinator))) return nothing;
   // A single replica is no quorum.
   const quorum = run.snap?.ring.n === 1 ? nothing : drawQuorum(quorumOf(run, op), size);
-  return svg`${requestEdges(run, g, op)}${onRingOf(g, run.nodeIndex(op.coordinator), quorum)}`;
+  const isSolved = task && guide?.phase === 'over';
+  return svg`${requestEdges(run, g, op)}${isSolved ? lastHintEdges(run, g, op) : nothing}${onRingOf(g, run.nodeIndex(op.coordinator), quorum)}`;
 }
 
 /** While nothing else happens in a lesson, the centre says if all replicas agree. */
 function agreement(run: RunView, size: number) {
   const { key: view, ring } = run.snap ?? {};
+  // The line of a network partition would strike the words out.
+  if (ring?.cuts?.length) return nothing;
   const detail = { hasClocks: false, isNumbered: false, hasPlaces: false };
   const cards = view ? replicaLabels(run, view, detail) : [];
   if (cards.length !== ring?.n || !cards.every(({ look }) => look.includes('is-current'))) {
@@ -159,6 +162,16 @@ function requestEdges(run: RunView, g: Geometry, op: OpView): SVGTemplateResult[
       edge(coordinator, node, stands_in_for && op.kind !== 'get' ? 'hinted' : look),
     ),
   ];
+}
+
+/** A task may end when a hint is stored, before its holder has replied. */
+function lastHintEdges(run: RunView, g: Geometry, op: OpView): SVGTemplateResult[] {
+  const from = run.nodeIndex(op.coordinator ?? '');
+  return (run.snap?.key?.holders ?? []).flatMap(({ node, hint_for, versions }) => {
+    const hasWrite = hint_for !== undefined && versions.some(({ value }) => value === op.value);
+    const hasReplied = op.answers.some((answer) => answer.node === run.nodeName(node));
+    return hasWrite && !hasReplied && node !== from ? drawEdge(g, from, node, 'hinted') : [];
+  });
 }
 
 /** A label with its rule of placement. */

@@ -2,7 +2,6 @@
 
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../state/content/lessons';
-import { openGuide } from '../../state/open-guide';
 import { openApp } from '../../state/test-engine';
 import { clientLabels, replicaLabels } from './labels';
 import { transfersOf } from './transfers';
@@ -10,7 +9,7 @@ import { transfersOf } from './transfers';
 /** Opens a step, counted from 1, and runs it to its end. */
 async function endOf(lesson: number, step: number) {
   const app = await openApp();
-  await openGuide(app, LESSONS[lesson - 1]?.scenario ?? {}, step - 1);
+  await app.guide.open(LESSONS[lesson - 1]?.scenario ?? {}, step - 1);
   await app.guide.choose(-1);
   if (app.guide.phase === 'playing') await app.guide.next();
   await app.session.pull();
