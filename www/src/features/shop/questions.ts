@@ -30,8 +30,8 @@ export interface Picture {
   kind: 'write' | 'merge' | 'gossip';
   /** How many steps the clicker shows, each with its own caption. The default is one, with the answer. */
   steps?: number;
-  /** Defines a term of the first caption, which it precedes. */
-  term?: string;
+  /** Replaces the first caption, whose terms a class has not met. */
+  opening?: string;
   bookmark(app: Deps, step: number): object;
   /** Opens the whole story at its beginning. */
   tell?(app: Deps): unknown;
@@ -248,7 +248,8 @@ const BY_ID: Record<QuestionId, Omit<Question, 'id'>> = {
     picture: {
       kind: 'merge',
       steps: 2,
-      term: 'A vector clock counts each node’s writes.',
+      opening:
+        'A vector clock counts writes per node. Each version has a write that the other lacks.',
       bookmark: ({ run }, step) => ({ query: { is: 'merge' }, at_ms: run.frame.now, step }),
     },
     // The story exists only if a read has returned both versions.

@@ -54,9 +54,7 @@ function cartLines(
   detail?: (version: Version) => string | undefined,
 ): Line[] {
   if (versions.length === 0) return [{ kind: 'datum', text: 'nothing' }];
-  // Two carts of one item each would look like one cart with both.
-  const between = (version: Version) => (version === versions.at(-1) ? undefined : 'or');
-  return valueLines(versions, detail ?? between).map((line) => ({
+  return valueLines(versions, detail).map((line) => ({
     ...line,
     text: line.text.replaceAll(/,(?=\S)/g, ', '),
   }));
@@ -132,13 +130,17 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
   return copyStatements(run, view, detail.asked).map((copy) => {
     const { node, state, versions, medium } = copy;
     const [role, isHint] = [roleText(copy, detail.isNumbered), copy.role.is === 'hint'];
+    // Two carts of one item each would otherwise look like one cart with both.
+    const isPair = isShop(run) && !live && state === 'concurrent' && versions.length === 2;
     const notes = [
       isHint && run.snap?.ring.quorum === 'strict' && 'not counted',
       copy.isDown && (live ? 'killed' : 'down'),
       (state === 'stale' || (state === 'concurrent' && !isHint)) &&
         (live && state === 'concurrent' && versions.length < view.alive.length
           ? `${versions.length} of ${view.alive.length} siblings`
-          : state),
+          : isPair
+            ? '2 versions'
+            : state),
     ];
     const note = notes.filter(Boolean).join(', ');
     const status = note ? [role.replace(/^replica ?/, ''), note] : [role];
