@@ -33,7 +33,8 @@ async function walk(app, disturb = async () => {}) {
     const { bet, truth } = guide.trace;
     ends.push({ digest: run.frame.digest, bet, truth, stored: app.stored(), requests, end_ms });
     if (guide.isLast) return ends;
-    await guide.next();
+    // A step's other screens show the same start and end.
+    await guide.next(() => [0]);
   }
 }
 

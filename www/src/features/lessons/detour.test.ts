@@ -187,6 +187,14 @@ test('a timeout is not blamed on a fault that had ended before the request', asy
   expect(text).toMatch(/^The read timed out/);
 });
 
+test('a detour from a screen before the step’s own returns to that screen', async () => {
+  const { guide, run, act } = await playing(2, 1);
+  await guide.back();
+  expect(await act(kill('B'))).toContain('Ann’s write succeeded');
+  await guide.next();
+  expect([guide.detour, guide.screen, run.frame.now]).toEqual([null, -1, 998]);
+});
+
 test('a request to a dead node is rejected, and should go to another', async () => {
   const [write, read] = [await playing(1, 3), await playing(5, 3)];
   const again = /was rejected: node \w is down\..* try again through another node\.$/;
