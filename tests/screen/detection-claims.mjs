@@ -1,7 +1,7 @@
 // The oracle for failure detection: judges each sentence and each mark about it. It imports nothing
 // from the page. A `witness` knows the nodes' true state, and gives nodes by their names:
 //
-//   running              the nodes that run
+//   running, down        the nodes that run, and the others
 //   suspicion(a, b)      why a suspects b: 'timeout' or 'old'. Nothing if it does not
 //   age(a, b)            how old a's news of b is, in ms. Nothing if the witness cannot tell
 //   told(a, b)           { word, from } of what has ended a's suspicion since b's return, if anything
@@ -21,7 +21,7 @@ const isDown = (witness, node) => !witness.running.includes(node);
 const isSuspectedByAll = (witness, node, why) =>
   isDown(witness, node) && same(suspecters(witness, node, why), others(witness, node));
 
-const goesRound = (witness, node, list) =>
+const skips = (witness, node, list) =>
   node === witness.coordinator &&
   namesIn(list).every((name) => witness.suspicion(node, name) && !witness.wasSent(name));
 const tries = (witness, node, list) =>
@@ -33,7 +33,7 @@ const wasTold = (witness, holder, owner, word, from) =>
   witness.told(holder, owner)?.word === word &&
   witness.told(holder, owner).from === from;
 const isOnWay = (witness, holder, owner, verb) =>
-  verb === 'left' ? witness.hasDelivered(holder, owner) : witness.hasHint(holder, owner);
+  verb.includes('left') ? witness.hasDelivered(holder, owner) : witness.hasHint(holder, owner);
 
 const L = '((?:\\w+, )*(?:\\w+ and )?\\w+)';
 /** Each sentence, or its first clause, with the test of what it says. */
@@ -57,19 +57,16 @@ const RULES = [
     (witness, node, list) =>
       isSuspectedByAll(witness, node) && same(namesIn(list), suspecters(witness, node, 'timeout')),
   ],
-  [`^(\\w+) suspects ${L}, so the write goes round`, goesRound],
+  [`^(\\w+) suspects ${L}, so it skips \\2[,.]`, skips],
+  [`^(\\w+) skipped ${L} because it suspects \\2\\.$`, skips],
   [
-    `^(\\w+) went round ${L} because it suspects (?:it|them)(?:, so ${L} stores? .*hinted)?`,
-    (witness, node, list, holders) =>
-      goesRound(witness, node, list) &&
-      (!holders ||
-        namesIn(holders).every((holder) =>
-          namesIn(list).some((owner) => witness.hasHint(holder, owner)),
-        )),
+    `^${L} stores? (?:a )?hinted replicas? instead`,
+    (witness, list) =>
+      namesIn(list).every((holder) => witness.down.some((owner) => witness.hasHint(holder, owner))),
   ],
   [
     `^(\\w+) does not suspect ${L} yet, so it still tries`,
-    (witness, node, list) => tries(witness, node, list),
+    (witness, node, list) => tries(witness, node === 'It' ? witness.coordinator : node, list),
   ],
   [
     `^Ann’s cart is saved, but ${L} do(?:es)? not respond\\.$`,
@@ -79,25 +76,24 @@ const RULES = [
     /^After a timeout, (\w+) turns to a fallback node\.$/,
     (witness, node) => node === witness.coordinator,
   ],
-  [/^(\w+) noticed (\w+)’s failure by a timeout/, tries],
-  [`^(\\w+) noticed the failures of ${L} by timeouts`, tries],
-  [`^${L} stores? the write too`, (witness, list) => namesIn(list).every(witness.isWritten)],
+  [`^(\\w+) did not suspect ${L} yet, and waited for a timeout`, tries],
+  [`^${L} ha(?:s|ve) the write too`, (witness, list) => namesIn(list).every(witness.isWritten)],
   [
     /^(\w+) still suspects (\w+), so its hint waits\.$/,
     (witness, holder, owner) => witness.suspicion(holder, owner) && witness.hasHint(holder, owner),
   ],
   [
-    /^(\w+)’s hint (may leave|left)(?:, because| after) (\w+) answered \1’s probe\.$/,
+    /^(\w+)( can deliver its hint, because|’s hint left after) (\w+) answered \1’s probe\.$/,
     (witness, holder, verb, owner) =>
       wasTold(witness, holder, owner, 'probe', owner) && isOnWay(witness, holder, owner, verb),
   ],
   [
-    /^(\w+)’s hint (may leave|left)(?:, because| after) (?:a )?(gossip|greeting) from (\w+) told \1 that (\w+) was back\.$/,
+    /^(\w+)( can deliver its hint, because|’s hint left after) (?:a )?(gossip|greeting) from (\w+) told \1 that (\w+) was back\.$/,
     (witness, holder, verb, word, from, owner) =>
       wasTold(witness, holder, owner, word, from) && isOnWay(witness, holder, owner, verb),
   ],
   [
-    /^(\w+) (does|did) not suspect (\w+), so its hint need(?:s|ed) no news\.$/,
+    /^(\w+) (does|did) not suspect (\w+), so its hint le(?:aves|ft) at its next regular try\.$/,
     (witness, holder, verb, owner) =>
       !witness.suspicion(holder, owner) &&
       !witness.told(holder, owner) &&

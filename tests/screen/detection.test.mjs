@@ -64,6 +64,7 @@ function witnessOf(sim, log, now) {
   sent?.free();
   return {
     running: NAMES.filter((name) => nodes[name].state === 'up'),
+    down: NAMES.filter((name) => nodes[name].state !== 'up'),
     limit_ms: 10_000,
     coordinator: ops[write?.id]?.coordinator,
     suspicion(node, about) {
@@ -225,9 +226,9 @@ test('six presses tell of gossip, a suspicion, a timeout, and what lets each hin
 
   await one.press('Add eggs');
   expect(await one.timeouts()).toEqual([]);
-  expect(one.frames[0].caption).toMatch(/^A suspects C, so the write goes round it at once/);
+  expect(one.frames[0].caption).toMatch(/^A suspects C, so it skips C, and writes to a fallback/);
   expect(one.frames.every(({ marks }) => marks.badges.length === 5)).toBe(true);
-  expect(one.caption).toMatch(/^A went round C because it suspects it, so D stores a hinted/);
+  expect(one.caption).toMatch(/^A skipped C because it suspects C\. D stores a hinted/);
 
   const killedAt = one.run.frame.now;
   await one.press('Kill B too');
@@ -236,7 +237,9 @@ test('six presses tell of gossip, a suspicion, a timeout, and what lets each hin
   expect(one.suspicions).toBe('A:C D:C E:C F:C');
   await one.press('Add jam');
   expect(await one.timeouts()).toHaveLength(1);
-  expect(one.caption).toMatch(/^A noticed B’s failure by a timeout\..* fallback node D\.$/);
+  expect(one.caption).toMatch(
+    /^A did not suspect B yet, and waited for a timeout\..* fallback node D\.$/,
+  );
   expect(one.marks.arrows).toEqual([{ from: 'A', to: 'B', word: 'timeout' }]);
 
   await one.press('Restart both');
@@ -252,7 +255,7 @@ test('six presses tell of gossip, a suspicion, a timeout, and what lets each hin
   );
   expect([...new Set(leaving)].sort()).toEqual(['D to C', 'E to B']);
   expect(one.caption).toMatch(
-    /D’s hint left after .* E did not suspect B, so its hint needed no news\.$/,
+    /D’s hint left after .* E did not suspect B, so its hint left at its next regular try\.$/,
   );
   expect(one.marks.deliveries).toHaveLength(1);
   expect(labelOf(one.narration.action)).toBe('Take the course');
@@ -274,9 +277,7 @@ test.each(
   expect(one.suspicions).toBe(running.map((name) => `${name}:${node}`).join(' '));
   if (node > 'C') expect(one.caption).toMatch(/suspect it\. It has no part in the cart/);
   const captions = await one.finish();
-  expect(captions.join(' ')).toContain(
-    `went round ${node > 'C' ? 'C' : node} because it suspects it`,
-  );
+  expect(captions.join(' ')).toContain(`skipped ${node > 'C' ? 'C' : node} because it suspects`);
 });
 
 test.each([0.5, 4, 10.2, 10.5, 10.75])(
@@ -294,9 +295,9 @@ test.each([0.5, 4, 10.2, 10.5, 10.75])(
 );
 
 test.each([
-  [0.5, 'A noticed C’s failure by a timeout'],
-  [10.5, 'A noticed C’s failure by a timeout'],
-  [10.75, 'A went round C'],
+  [0.5, 'A did not suspect C yet, and waited for a timeout'],
+  [10.5, 'A did not suspect C yet, and waited for a timeout'],
+  [10.75, 'A skipped C'],
 ])('a write %d s into the passage ends it', async (seconds, words) => {
   const one = await Visitor.open();
   await one.press('Add milk');
@@ -322,7 +323,9 @@ test('a script’s kill starts no passage, and D’s card then names both of its
   const lines = cards.find(({ of }) => of === 'D').lines.map(({ text }) => text);
   expect(lines).toEqual(['hint for B', 'milk, eggs, jam', 'older hint for C']);
   await one.press('Restart both');
-  expect(one.frames[0].caption).toContain('D does not suspect B, so its hint needs no news.');
+  expect(one.frames[0].caption).toContain(
+    'D does not suspect B, so its hint leaves at its next regular try.',
+  );
 });
 
 test('a stored run goes on with a passage that had begun, and with no other', async () => {

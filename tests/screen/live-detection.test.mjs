@@ -130,6 +130,7 @@ class Watcher {
     const hadHint = (holder, owner) => this.hints.has(`${holder} for ${owner}`);
     return {
       running: machines.flatMap(({ name, isRunning }) => (isRunning ? name : [])),
+      down: machines.flatMap(({ name, isRunning }) => (isRunning ? [] : name)),
       limit_ms: 10_000,
       coordinator: write?.via,
       suspicion: (node, about) =>
@@ -215,11 +216,13 @@ test.each(HOSTS)('a visitor of %ss waits for the suspicions', (hosts) =>
     }
 
     await watcher.press('Add eggs', 'Kill B too');
-    expect(caption(one)).toMatch(/^A went round C because it suspects it, so D stores/);
+    expect(caption(one)).toMatch(/^A skipped C because it suspects C\. D stores/);
     expect(watcher.suspicions).toBe('A:C B:C D:C E:C F:C');
     await watcher.press('Kill B too', 'Add jam');
     await watcher.press('Add jam', 'Restart both');
-    await watcher.until(() => caption(one).startsWith('A noticed B’s failure by a timeout'));
+    await watcher.until(() =>
+      caption(one).startsWith('A did not suspect B yet, and waited for a timeout'),
+    );
     expect(watcher.marks.arrows).toEqual([{ from: 'A', to: 'B', word: 'timeout' }]);
     await watcher.press('Restart both', 'Add a node');
     await watcher.until(() => /D’s hint left after a greeting from C told D/.test(caption(one)));
@@ -235,14 +238,12 @@ test.each(HOSTS)(
       await watcher.until(() => /but nobody is told/.test(caption(one)));
       await watcher.press('Add eggs', 'Kill B too');
       await watcher.until(() =>
-        caption(one).startsWith('A noticed C’s failure by a timeout, so D'),
+        caption(one).startsWith('A did not suspect C yet, and waited for a timeout. D'),
       );
       await watcher.press('Kill B too', 'Add jam');
       await watcher.until(() => watcher.suspicions === 'A:BC D:BC E:BC F:BC');
       await watcher.press('Add jam', 'Restart both');
-      await watcher.until(() =>
-        caption(one).startsWith('A went round B and C because it suspects'),
-      );
+      await watcher.until(() => caption(one).startsWith('A skipped B and C because it suspects'));
       expect(watcher.marks.arrows).toEqual([]);
     }),
 );

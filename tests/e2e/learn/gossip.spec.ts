@@ -103,7 +103,7 @@ for (const size of [LAPTOP, LOW_PHONE]) {
     await expect(caption(page)).toHaveText(SUSPECTED, SLOW);
     await duringWrite(ring.button('Add eggs'), 15, 'Space');
     await expect(ring.button('Continue')).toBeVisible();
-    await expect(caption(page)).toContainText('A suspects C, so the write goes round it');
+    await expect(caption(page)).toContainText('A suspects C, so it skips C');
     await expect(ring.node('C')).toHaveAccessibleName(/crashed|down/);
     await expect(suspicions(page)).toHaveCount(5);
     await expectLegible(page, 'hint-in-flight');

@@ -140,12 +140,14 @@ export class Live {
     if (awaitsSuspicions) await this.#awaitSuspicions(victim);
     await this.press('Add eggs');
     await expect(this.main).toHaveText(/^Kill \w+ too$/, SLOW);
-    const wentRound = `${first} went round ${victim} because it suspects it`;
-    const either = new RegExp(`${wentRound}|${first} noticed ${victim}’s failure by a timeout`);
-    await expect(this.caption).toContainText(awaitsSuspicions ? wentRound : either, SLOW);
+    const skipped = `${first} skipped ${victim} because it suspects ${victim}`;
+    const either = new RegExp(
+      `${skipped}|${first} did not suspect ${victim} yet, and waited for a timeout`,
+    );
+    await expect(this.caption).toContainText(awaitsSuspicions ? skipped : either, SLOW);
     // If a fallback node responds late, the next one gets a hint too.
     const [, named = ''] =
-      /(?:\.|, so) ([^.]+) stores? (a )?hinted/.exec(await this.caption.innerText()) ?? [];
+      /\. ([^.]+) stores? (a )?hinted/.exec(await this.caption.innerText()) ?? [];
     const holders = named.split(/, | and /);
     const [holder = ''] = holders;
     const hints = Object.fromEntries(holders.map((name) => [name, `hint for ${victim}`]));

@@ -31,15 +31,13 @@ export const returning = ({ node, suspecters }: Of<'returning'>): string =>
     : `${markNode(node)} is back, but ${withVerb(suspecters, 'has', 'have')} not heard that yet, ` +
       `and still ${suspecters.length > 1 ? 'suspect' : 'suspects'} it.`;
 
-const pronounFor = (nodes: readonly string[]): string => (nodes.length > 1 ? 'them' : 'it');
-
 /** Says where the coordinator sends a write that is in flight. */
 export function routing({ coordinator, suspected, unsuspected }: Route): string {
   const node = markNode(coordinator);
-  const goesRound = `${node} suspects ${nodeList(suspected)}, so the write goes round ${pronounFor(suspected)} at once`;
-  const stillTries = `${node} does not suspect ${nodeList(unsuspected)} yet, so it still tries ${nodeList(unsuspected)}.`;
-  if (unsuspected.length === 0) return `${goesRound}, to a fallback node.`;
-  return suspected.length === 0 ? stillTries : `${goesRound}. ${stillTries}`;
+  const skips = `${node} suspects ${nodeList(suspected)}, so it skips ${nodeList(suspected)}`;
+  const stillTries = `does not suspect ${nodeList(unsuspected)} yet, so it still tries ${nodeList(unsuspected)}.`;
+  if (unsuspected.length === 0) return `${skips}, and writes to a fallback node at once.`;
+  return suspected.length === 0 ? `${node} ${stillTries}` : `${skips}. It ${stillTries}`;
 }
 
 export const awaiting = ({ coordinator, unsuspected }: Route): string =>
@@ -49,13 +47,9 @@ export const awaiting = ({ coordinator, unsuspected }: Route): string =>
 /** Says how the coordinator of a finished write knew to use a fallback node. */
 export function routed({ coordinator, suspected, unsuspected }: Route): string {
   const node = markNode(coordinator);
-  const failures =
-    unsuspected.length > 1
-      ? `the failures of ${nodeList(unsuspected)} by timeouts`
-      : `${nodeList(unsuspected)}’s failure by a timeout`;
   return unsuspected.length > 0
-    ? `${node} noticed ${failures}`
-    : `${node} went round ${nodeList(suspected)} because it suspects ${pronounFor(suspected)}`;
+    ? `${node} did not suspect ${nodeList(unsuspected)} yet, and waited for a timeout`
+    : `${node} skipped ${nodeList(suspected)} because it suspects ${nodeList(suspected)}`;
 }
 
 function newsOf({ holder, owner, means, from }: Extract<HintReason, { is: 'told' }>): string {
@@ -70,12 +64,12 @@ export function dueHint(reason: HintReason): string {
   const owner = markNode(reason.owner);
   if (reason.is === 'suspected') return `${holder} still suspects ${owner}, so its hint waits.`;
   return reason.is === 'told'
-    ? `${holder}’s hint may leave, because ${newsOf(reason)}.`
-    : `${holder} does not suspect ${owner}, so its hint needs no news.`;
+    ? `${holder} can deliver its hint, because ${newsOf(reason)}.`
+    : `${holder} does not suspect ${owner}, so its hint leaves at its next regular try.`;
 }
 
 /** Says what let a hint leave. */
 export const deliveredHint = (reason: HintReason): string =>
   reason.is === 'told'
     ? `${markNode(reason.holder)}’s hint left after ${newsOf(reason)}.`
-    : `${markNode(reason.holder)} did not suspect ${markNode(reason.owner)}, so its hint needed no news.`;
+    : `${markNode(reason.holder)} did not suspect ${markNode(reason.owner)}, so its hint left at its next regular try.`;

@@ -102,18 +102,20 @@ const SENTENCES: Sentences = {
   returning: detection.returning,
   paused: ({ nodes }) => `${withVerb(nodes, 'is', 'are')} paused.`,
   'enough-replicas': ({ hints, nodes, n, route }) => {
-    const share = `${nodes.length} of ${n} replicas${2 * nodes.length > n ? ', a majority' : ''}`;
-    if (!route) return `${nodeList(nodes)} acknowledged the write: ${share}. ${hinted(hints)}`;
+    const isMajority = 2 * nodes.length > n;
+    const share = `${nodes.length} of ${n} replicas`;
+    if (!route)
+      return `${nodeList(nodes)} acknowledged the write: ${share}${isMajority ? ', a majority' : ''}. ${hinted(hints)}`;
     const keeps = withVerb(holdersOf(hints), 'stores a hinted replica', 'store hinted replicas');
-    const stores = withVerb(nodes, 'stores', 'store');
-    return `${detection.routed(route)}, so ${keeps}. ${stores} the write too: ${share}.`;
+    const stores = withVerb(nodes, 'has', 'have');
+    return `${detection.routed(route)}. ${keeps} instead. ${stores} the write too: ${isMajority ? 'a majority of the replicas' : share}.`;
   },
   sloppy: ({ fallbacks, w, shortage, route }) => {
-    const nodes = `the fallback ${fallbacks[1] ? 'nodes' : 'node'} ${nodeList(fallbacks)}`;
+    const nodes = `fallback ${fallbacks[1] ? 'nodes' : 'node'} ${nodeList(fallbacks)}`;
     const refused = `A ${shortage.rival} quorum would have refused`;
     return route
       ? `${detection.routed(route)}. ${refused}, but the sloppy quorum counted ${nodes}.`
-      : `${refused} this write. Dynamo’s sloppy quorum counted ${nodes} toward W = ${w}.`;
+      : `${refused} this write. Dynamo’s sloppy quorum counted the ${nodes} toward W = ${w}.`;
   },
   handoff: ({ holder, owner, reasons = [] }) =>
     reasons.map(detection.dueHint).join(' ') ||

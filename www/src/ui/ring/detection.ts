@@ -31,7 +31,7 @@ export interface DetectionLayer {
 const NAME_MAX = 2;
 const FONT_MIN_PX = 11;
 /** In multiples of the font size. An age keeps its width, so that the cards stand still. */
-const WIDTHS = { letter: 0.62, padding: 0.55, age: 4.9 };
+const WIDTHS = { letter: 0.62, padding: 0.55, age: 5.3 };
 const LOOKS: Partial<Record<WordedArrow['word'], string>> = {
   timeout: 'blocked',
   gossip: 'gossiped',
@@ -41,7 +41,7 @@ const fontOf = (g: Geometry): number => Math.max(FONT_MIN_PX, g.disc * 0.58);
 const brief = (name: string): string => (name.length <= NAME_MAX ? name : '');
 
 function textOf(badge: Badge): string {
-  if (badge.is === 'age') return `${brief(badge.about)} ${badge.seconds} s`.trim();
+  if (badge.is === 'age') return `${brief(badge.about) && `${badge.about}: `}${badge.seconds} s`;
   return [...new Set(badge.suspects.map((name) => `${brief(name)}?`))].join(' ');
 }
 
@@ -88,11 +88,11 @@ function inwards({ x, y }: Point, distance: number): Point {
   return { x: x * share, y: y * share };
 }
 
-/** Returns a place beside an arrow that is clear of the nodes and of the count, or else its middle. */
-function wordSpot(g: Geometry, curve: Curve, size: Size): Point {
+/** Returns a place beside an arrow that is clear of the nodes, the count and other words, or else its middle. */
+function wordSpot(g: Geometry, curve: Curve, size: Size, words: readonly Box[]): Point {
   const disc = { width: 2 * g.disc, height: 2 * g.disc };
   const discs = Array.from({ length: g.nodes }, (_, node) => boxAround(nodeAt(g, node), disc));
-  const taken = [centreRoom(g), ...discs];
+  const taken = [centreRoom(g), ...discs, ...words];
   const spots = [0.5, 0.35, 0.65, 0.2, 0.8].flatMap((part) => {
     const { at } = split(curve, part);
     // A word is wider than high, so it needs more distance beside an arrow than above one.
@@ -105,12 +105,15 @@ function wordSpot(g: Geometry, curve: Curve, size: Size): Point {
   return spots.find(isClear) ?? split(curve, 0.5).at;
 }
 
-/** A hint's arrow may connect the same two nodes, so the news that released it runs beside that. */
+/**
+ * A hint's arrow may connect the same two nodes, so the news that released it runs beside that.
+ * `words` is the room of the words so far. Without it, the arrow gets no word.
+ */
 function drawWorded(
   g: Geometry,
   run: RunView,
   arrow: WordedArrow,
-  hasLabel: boolean,
+  words: readonly Box[] | undefined,
 ): DetectionLayer {
   const { from, to, word, about, isForHint } = arrow;
   const px = fontOf(g);
@@ -124,13 +127,21 @@ function drawWorded(
     b: inwards(edge.b, gap),
   };
   const size = { width: px * WIDTHS.letter * word.length, height: px * 1.3 };
-  const at = wordSpot(g, curve, size);
+  const at = wordSpot(g, curve, size, words ?? []);
   const label = svg`<text x=${at.x} y=${at.y + px * 0.3} .style=${`font-size:${px}px`}>${word}</text>`;
   return {
-    boxes: hasLabel ? [boxAround(at, size)] : [],
+    boxes: words ? [boxAround(at, size)] : [],
     drawing: svg`<g class="telling" role="img" aria-label="From ${from} to ${to}: ${word}"
-      >${drawArrow(curve, LOOKS[word] ?? 'told', g.k)}${hasLabel ? label : nothing}</g>`,
+      >${drawArrow(curve, LOOKS[word] ?? 'told', g.k)}${words ? label : nothing}</g>`,
   };
+}
+
+/** Names the exchanges' arrows, below the count. They change too quickly to carry a word. */
+function drawGossipKey(g: Geometry): SVGTemplateResult {
+  const px = Math.max(FONT_MIN_PX, centreSize(g) * 0.75);
+  const y = 2.7 * px;
+  return svg`<g class="gossip-key" aria-hidden="true">${drawMark('gossip', { x: -1.9 * px, y: y - 0.3 * px }, px)}
+    <text x=${0.6 * px} y=${y} .style=${`font-size:${px}px`}>gossip</text></g>`;
 }
 
 export function detectionLayer(g: Geometry, run: RunView, detection: Detection): DetectionLayer {
@@ -140,23 +151,30 @@ export function detectionLayer(g: Geometry, run: RunView, detection: Detection):
   const edge = ({ from, to }: Ends, look: string) =>
     drawEdge(g, run.nodeIndex(from), run.nodeIndex(to), look);
   const worded = arrows.filter(isOnRing);
-  const parts = [
+  const parts: DetectionLayer[] = [];
+  for (const arrow of worded) {
     // Arrows with the same word look alike, so the first one has it for all.
-    ...worded.map((arrow) =>
-      drawWorded(g, run, arrow, arrow === worded.find(({ word }) => word === arrow.word)),
-    ),
-    ...(g.dots ? [] : badges).map((badge) => drawBadge(g, run.nodeIndex(badge.node), badge)),
-  ];
+    const isFirst = arrow === worded.find(({ word }) => word === arrow.word);
+    parts.push(
+      drawWorded(g, run, arrow, isFirst ? parts.flatMap(({ boxes }) => boxes) : undefined),
+    );
+  }
+  for (const badge of g.dots ? [] : badges)
+    parts.push(drawBadge(g, run.nodeIndex(badge.node), badge));
   const gossip = exchanges.filter(isOnRing).map(
     (one) => svg`<g class="exchange" opacity=${(1 - (0.8 * one.age_ms) / EXCHANGE_MS).toFixed(2)}
       >${edge(one, one.isLost ? 'blocked' : 'gossiped')}</g>`,
   );
   const centre =
     count &&
-    drawCount(`${count.suspecters} of ${count.running}`, `suspect ${count.about}`, centreSize(g));
+    drawCount(
+      `${count.suspecters} of ${count.running}`,
+      `nodes suspect ${count.about}`,
+      centreSize(g),
+    );
   return {
     boxes: parts.flatMap(({ boxes }) => boxes),
     drawing: svg`<g class="detection">${gossip}${deliveries.filter(isOnRing).map((one) => edge(one, 'hinted'))}
-      ${centre}${parts.map(({ drawing }) => drawing)}</g>`,
+      ${centre}${count && detection.silent ? drawGossipKey(g) : nothing}${parts.map(({ drawing }) => drawing)}</g>`,
   };
 }
