@@ -50,6 +50,7 @@ class Watcher {
   /** What the page has shown since the latest press. */
   frames = [];
   #falseSince;
+  #notedAt = 0;
   /** Each node's suspicions at the latest look. */
   #suspicions = {};
 
@@ -108,7 +109,8 @@ class Watcher {
   #noteHints() {
     const { one, arrived } = this;
     const latest = arrived.findLast(({ kind }) => kind === 'store');
-    if (!(one.world.scheduler.now < latest?.at + 2 * STEP_MS)) return;
+    if (!(this.#notedAt < latest?.at + 2 * STEP_MS)) return;
+    this.#notedAt = one.world.scheduler.now;
     for (const copy of holdersOf(one, one.ring.client.requests[0].value)) this.hints.add(copy);
   }
 

@@ -47,17 +47,21 @@ function badgesOf(run: RunView, { followed, silent, limit_ms = 1 }: Detection): 
 const wordOf = (means: Means): WordedArrow['word'] =>
   means === 'gossip' || means === 'probe' || means === 'greeting' ? means : 'message';
 
-/** Returns the news of a return that has released a hint, and then that which has just arrived. */
+/** Returns the news of a return that has just arrived, or else that which has released a hint. */
 function tellingsOf(run: RunView, { followed, recent_ms }: Detection): WordedArrow[] {
-  const tellings = followed.flatMap(({ name: about, isDown, opinions, deliveredBy }) =>
-    opinions.flatMap(({ node: to, trust }) => {
+  const fresh: WordedArrow[] = [];
+  const forHints: WordedArrow[] = [];
+  for (const { name: about, isDown, opinions, deliveredBy } of followed) {
+    for (const { node: to, trust } of opinions) {
+      if (!trust || isDown) continue;
       const hints = run.snap?.state.nodes[to]?.hints ?? [];
       const isForHint = deliveredBy.includes(to) || hints.some((hint) => hint.for === about);
-      const isShown = trust && !isDown && (isForHint || trust.at_ms >= recent_ms);
-      return isShown ? { from: trust.from, to, word: wordOf(trust.means), about, isForHint } : [];
-    }),
-  );
-  return tellings.sort((one, other) => Number(other.isForHint) - Number(one.isForHint));
+      const arrow = { from: trust.from, to, word: wordOf(trust.means), about, isForHint };
+      if (trust.at_ms >= recent_ms) fresh.push(arrow);
+      if (isForHint) forHints.push(arrow);
+    }
+  }
+  return fresh.length > 0 ? fresh : forHints;
 }
 
 export function marksOf(run: RunView, detection: Detection): DetectionMarks {

@@ -139,8 +139,8 @@ function drawWorded(
 /** Names the exchanges' arrows, below the count. They change too quickly to carry a word. */
 function drawGossipKey(g: Geometry): SVGTemplateResult {
   const px = Math.max(FONT_MIN_PX, centreSize(g) * 0.75);
-  const y = 2.7 * px;
-  return svg`<g class="gossip-key" aria-hidden="true">${drawMark('gossip', { x: -1.9 * px, y: y - 0.3 * px }, px)}
+  const y = 2.9 * px;
+  return svg`<g class="gossip-key" aria-hidden="true">${drawMark('gossip', { x: -2.1 * px, y: y - 0.3 * px }, px)}
     <text x=${0.6 * px} y=${y} .style=${`font-size:${px}px`}>gossip</text></g>`;
 }
 
