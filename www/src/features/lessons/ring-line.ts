@@ -53,7 +53,6 @@ export function ringLine(app: Deps, skipped: TemplateResult): TemplateResult {
   // The screens before a change of settings lead up to it.
   const isEarly = isIntro && step?.with !== undefined;
   const settings = shown?.table || isEarly ? '' : settingsNote(steps, at);
-  const key = newMarks(app);
   return html`<div class="lesson-time"><b>${settings && `This run: ${settings}`}</b>
-    ${key ?? invitation(app)}${skipped} ${pause(app)}</div>`;
+    ${newMarks(app)} ${invitation(app)}${skipped} ${pause(app)}</div>`;
 }
