@@ -34,7 +34,10 @@ test.each(ALL ? KILLS : KILLS.filter(isInSample))(
       expect(one.narration().statement).toMatchObject({ is: 'account', facts: { request: op } });
       const flawsOf = (text) => flawsOfAccount(one.truth(), { request: op }, text);
       expect(flawsOf(caption(one)), caption(one)).toEqual([]);
-      for (const lie of ['F is down.', 'E lost the hint for B with its disk.'])
+      for (const lie of [
+        `${node === 'F' ? 'E' : 'F'} is down.`,
+        'B lost the hint for C with its disk.',
+      ])
         expect(flawsOf(`${caption(one)} ${lie}`)).toContain(`false: ${lie}`);
       expect(one.ring.run.snap.ops[0].outcome).toBe(op.outcome);
       await one.check();

@@ -1,7 +1,6 @@
 // Opens the places that the transcript names, and makes its moves there.
 
 import { vi } from 'vitest';
-import { accountOf } from '../../www/src/account/account';
 import { accountFlaws } from '../../www/src/account/oracle-judge.test-support';
 import { Replay } from '../../www/src/account/oracle-replay.test-support';
 import { judgeDetour, playing } from '../../www/src/features/lessons/detour.test-support';
@@ -9,7 +8,6 @@ import { PartitionFigure } from '../../www/src/features/partition/partition';
 import { judgeWhatIf, KINDS } from '../../www/src/features/stories/kinds.test-support';
 import { shopAfter } from '../../www/src/features/stories/test-support';
 import { CartOutlook } from '../../www/src/narrator/cart-outlook';
-import { narrate } from '../../www/src/narrator/narrator';
 import { sentenceOf } from '../../www/src/narrator/sentences';
 import { commandsOf } from '../../www/src/narrator/statements';
 import { CART, FIRST_MINUTE } from '../../www/src/state/content/scenarios';
@@ -72,8 +70,8 @@ function verdictOn({ run }, moved_ms, request, text) {
 async function firstMinute(presses, during_ms) {
   const app = await openApp();
   const { run, ui, actions, session, playback } = app;
-  const ahead = new CartOutlook(app);
-  const told = () => narrate(run, run.snap, ahead.current);
+  const ahead = new CartOutlook(app, () => actions.issuer);
+  const told = () => ahead.narration(run.snap);
   const press = () => actions.actAtOnce(commandsOf(told().action));
   const settle = async () => {
     for (let beat = await ahead.nextBeat(); beat; beat = await ahead.nextBeat())
@@ -89,7 +87,7 @@ async function firstMinute(presses, during_ms) {
     const moved_ms = run.frame.now;
     await settle();
     const { statement } = told();
-    const text = sentenceOf(statement, accountOf);
+    const text = sentenceOf(statement);
     const account = statement.is === 'account' && text;
     return { lines: [text], ...verdictOn(app, moved_ms, statement.facts?.request?.id, account) };
   };

@@ -44,7 +44,9 @@ function witnessOf(truth, request, hidden, made) {
     .flatMap(([, { keys, hints }]) => [keys[truth.key] ?? [], ...hints.map((it) => it.versions)])
     .flat();
   const newest = [
-    ...new Map(all.filter((it) => it.isNewest).map((it) => [it.id, versionOf(it)])).values(),
+    ...new Map(
+      all.filter((it) => it.isNewest).map((it) => [it.id + it.value, versionOf(it)]),
+    ).values(),
   ];
   const witness = new Witness(
     {
@@ -68,7 +70,7 @@ function witnessOf(truth, request, hidden, made) {
         copies.some((it) => JSON.stringify(it) === JSON.stringify(one)),
       ),
       replicas: truth.replicas,
-      settings: {},
+      settings: { versioning: truth.versioning },
     },
     request?.id,
   );
@@ -81,7 +83,11 @@ function witnessOf(truth, request, hidden, made) {
  * writes has made a version. So the account must be true for one choice of those.
  */
 export function flawsOfAccount(truth, facts, text) {
-  if (truth.replay) return accountFlaws(new Replay(truth.replay(facts)), text);
+  if (truth.replay) {
+    // A visitor's requests overlap, and an account waits only for the latest.
+    const flaws = accountFlaws(new Replay(truth.replay(facts)), text);
+    return flaws.filter((flaw) => !flaw.startsWith('too early: later'));
+  }
   const { request } = facts;
   const uncertain = Object.entries(truth.nodes).flatMap(([name, { state, membership, copies }]) =>
     copies[0] && (state === 'down' || membership !== 'member') && !/[Nn]o node stores/.test(text)

@@ -65,10 +65,10 @@ export const hasHarmed = (facts: Facts): boolean =>
   Boolean(failuresText(facts) || lostHintsText(facts));
 
 export function lostHintsText(facts: Facts): string {
-  const { view, node, request, requests, outlook } = facts;
+  const { view, request, requests, outlook } = facts;
   const [newest] = view?.alive ?? [];
   const write = request && request.kind !== 'get' ? request : newest && makerOf(newest, requests);
-  const justLost = outlook?.lostHints.filter(({ holder }) => holder === node) ?? [];
+  const justLost = outlook?.lostHints ?? [];
   const hints = justLost.length > 0 || !view ? justLost : missedHints(facts, view, write);
   if (hints.length === 0) return '';
   const holders = unique(hints.map(({ holder }) => holder));

@@ -154,11 +154,13 @@ export const COPY_CLAUSES: Clause[] = [
     '<nodes> ha(?:s|ve) (concurrent versions|a concurrent tombstone|the concurrent version “.*”)(?:, so <key> has siblings)?',
     (reading, names, what) => {
       const { run, it } = reading;
-      const others = run.newest.filter((one) => !run.isAmong(it, one));
-      const isNamed =
-        others.length > 1
-          ? what.endsWith('versions')
-          : others.some((one) => run.isAmong(versionsNamed(reading, what), one));
+      const besides = (own: Version[]) => run.newest.filter((one) => !run.isAmong(own, one));
+      // A write that was forwarded again and again has made its own siblings.
+      const others = besides(besides(it)[0] ? it : (run.request?.versions ?? []));
+      const named = versionsNamed(reading, what);
+      const isNamed = what.endsWith('versions')
+        ? others.length > 1
+        : others.every((one) => run.isAmong(named, one));
       reading.it = others;
       return isNamed && same(list(names), holdersOf(reading));
     },

@@ -10,7 +10,3 @@ export function listOf(names: readonly string[]): string {
   const shown = others > 1 ? [...names.slice(0, NAMES_MAX - 1), `${others} others`] : names;
   return listed(shown);
 }
-
-/** Returns the names with the verb that agrees with them. */
-export const withVerb = (names: readonly string[], one: string, many: string): string =>
-  `${listOf(names)} ${names.length > 1 ? many : one}`;

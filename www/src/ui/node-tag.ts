@@ -15,12 +15,6 @@ export function withDiscs(run: RunView, text: string): (TemplateResult | string)
   });
 }
 
-/** Draws each node's letter in a sentence like its disc. Quoted values stay text. */
-export const withNodeTags = (run: RunView, text: string): (TemplateResult | string)[] =>
-  text
-    .split(/(“.*?”|\bA shopper|\b[A-Z]\b(?![’:-]|\s=))/)
-    .map((part) => (part.length === 1 && run.nodeIndex(part) >= 0 ? nodeTag(run, part) : part));
-
 /** Returns plain text in a ring that is too large for colours. */
 export function nodeTag(run: RunView, node: number | string): TemplateResult | string {
   const index = typeof node === 'number' ? node : run.nodeIndex(node);

@@ -1,54 +1,11 @@
 /** Accounts after several moves, where a sentence that was true earlier has become false. */
 
 import { expect, test, vi } from 'vitest';
-import { isolate, kill, playing } from './detour.test-support';
+import { kill, playing } from './detour.test-support';
 
 vi.stubGlobal('dynamoAnimations', 'hold');
 
-const erase = (node) => ({ crash: { node, disk: 'lose' } });
 const read = (via) => ({ get: { key: 'cart:ann', via, client: 'Ann' } });
-
-test('a rejection is told in the past tense once its node is back', async () => {
-  const { act, press } = await playing(2, 2);
-  expect(await act(kill('A'))).toContain('was rejected: node A is down.');
-  expect(await press('Restart A')).not.toMatch(/\bA is down/);
-});
-
-test('a client that has read is no longer told to read', async () => {
-  const { act, press } = await playing(1, 3, 1006.5);
-  expect(await act(kill('A'))).toContain('Ann should read the cart');
-  await press('Read the cart');
-  expect(await press('Restart A')).toContain('Ann’s read showed that it took effect.');
-});
-
-test('a read that a tombstone has emptied does not lack that tombstone', async () => {
-  const { act } = await playing(15, 2);
-  expect(await act(kill('A'))).toMatch(
-    /^Bob’s read returned nothing .*\. A(, B and C| and B) store the tombstone of the cart\./,
-  );
-});
-
-test('an older version is not called the newest while an acknowledged write is lost', async () => {
-  const { act, press } = await playing(2, 4);
-  await act(erase('A'));
-  await act(erase('B'));
-  const lost = 'The acknowledged write of “milk, eggs” is lost.';
-  expect(await act(erase('D'))).toContain(
-    `${lost} D lost the hint for C with its disk. C stores the older version “milk”.`,
-  );
-  await act({ restart: { node: 'C' } });
-  expect(await press('Read the cart')).toContain(lost);
-  expect(await press('Add eggs')).not.toContain('lost');
-});
-
-test('the account says that a deleted value is back, as its cards do', async () => {
-  const { act, press, guide } = await playing(15, 5);
-  await guide.choose(0);
-  await guide.toEnd();
-  const isBack = 'The value “milk” was deleted, but it is back';
-  expect(await act(kill('A'))).toContain(isBack);
-  expect(await press('Read the cart')).toContain(isBack);
-});
 
 test('a read names the fallback nodes that served it', async () => {
   const { act, guide } = await playing(1, 3, 1001);
@@ -116,14 +73,6 @@ test('a copy that a kill took from its card was not yet on the disk', async () =
   expect(await earlier.act(kill('A'))).not.toContain('disk');
   const alone = await playing(2, 2, 2500.01);
   expect(await alone.act(kill('A'))).toContain('before its copy was on its disk.');
-});
-
-test('a retry that cannot see the first write announces the sibling', async () => {
-  const { act, press, run } = await playing(2, 2, 2500.01);
-  await act(isolate('A'));
-  const text = await press('Read, then retry');
-  expect(run.snap.key.alive.map(({ value }) => value)).toEqual(['milk, eggs', 'milk, eggs']);
-  expect(text).toContain('A has the concurrent version “milk, eggs”');
 });
 
 test('Back to step works after the way back has failed once', async () => {

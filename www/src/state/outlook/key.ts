@@ -1,6 +1,6 @@
 /** The outlook of a picture that follows a key: its requests, hints, repairs and transfers. */
 
-import { ROUNDING_MS } from '../../engine/actions';
+import { INSTANT_MS, ROUNDING_MS } from '../../engine/actions';
 import type { Question } from '../../engine/protocol';
 import type { ChangeReason, KeyTrace, TracedChange, TracedRequest } from '../../engine/types';
 import { KeyHistory } from './key-history';
@@ -92,7 +92,10 @@ export async function keyOutlook(
         : [],
     );
   const spentHints = hintsEndedBy('handoff', fresh);
-  const lostHints = hintsEndedBy('lost_disk', moves);
+  const lostHints = hintsEndedBy(
+    'lost_disk',
+    moves.filter(({ at_ms }) => at_ms >= now - INSTANT_MS),
+  );
   const gaps = gapsOf(history, [...versions], rest_ms, name);
   const { settings } = run;
   return { from_ms: now, rest_ms, recoveries, spentHints, lostHints, gaps, settings, trace, moves };
