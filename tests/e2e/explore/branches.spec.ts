@@ -2,6 +2,7 @@
 
 import { expect, type Page, test } from '@playwright/test';
 import { face, newSeed, Playground } from '../support/page';
+import { lessonNumber, Reader } from '../support/reader';
 import { STORY } from '../support/runs';
 import { shownText } from '../support/text';
 
@@ -141,6 +142,7 @@ test('a link out of a lesson opens the lesson at its step', async ({ page }) => 
   const next = page.getByRole('region', { name: 'Lesson' }).getByRole('button', { name: 'Next' });
   await expect(next).toHaveAttribute('aria-disabled', 'false');
   await next.click();
+  await new Reader(new Playground(page)).read(lessonNumber(1).guide[0]?.after);
   const where = page.getByRole('region', { name: 'Lesson' });
   await expect(where).toContainText('Step 2 of');
   const told = await where.locator('[data-announce]').first().innerText();

@@ -156,7 +156,7 @@ test('a presenter’s Space still reveals the answer, and goes on', async ({ pag
   await page.keyboard.press('Space');
   await expect(page.locator('.choice.true')).toBeVisible(SLOW);
   await page.keyboard.press('Space');
-  await expect(page.locator('.lhead')).toContainText('Step 4 of');
+  await expect(page.locator('.lesson .told')).toContainText('is its coordinator');
 });
 
 test('the shop runs on under an open menu', async ({ page }) => {

@@ -51,8 +51,8 @@ test('a lesson goes on after a browser has translated it, and announces its ques
   page,
 }) => {
   await animations(page, 'skip');
-  await page.goto('/?lesson=2');
-  await expect(lesson(page)).toContainText('Step 1 of');
+  await page.goto('/?lesson=2&screen=3');
+  await expect(lesson(page)).toContainText('its own counts as one');
   await lesson(page).evaluate((root) => {
     const walker = document.createTreeWalker(root, NodeFilter.SHOW_TEXT);
     const texts: Text[] = [];
