@@ -215,6 +215,8 @@ test('Back keeps its place, until it moves on from where Back has led', async ()
   await backToPart2();
   await clickOn(app);
   expect(lectureBookmark(app.ui)).toEqual({ lesson: 2, step: 1 });
+  await clickBack(app);
+  expect(lectureBookmark(app.ui)).toEqual({ lesson: 2, step: 1, screen: -1 });
 });
 
 test('in a class, Page Up asks no question again', async () => {

@@ -1,0 +1,43 @@
+/** The first minute's clock in both layouts, on the real router and simulator. */
+
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { textOf } from '../features/figures/test-support';
+import { FirstMinute } from '../features/first-minute/first-minute';
+import { chooseLayout } from '../state/layout';
+import { kill } from '../state/shop.test-support';
+import { openTab } from './navigation/tab.test-support';
+
+const SOON = { timeout: 30_000, interval: 5 };
+
+test.each([
+  ['learn', true],
+  ['explore', false],
+] as const)(
+  'in %s, whether a passage follows a visitor’s kill is %s',
+  async (layout, hasPassage) => {
+    vi.stubGlobal('dynamoAnimations', 'skip');
+    const { app, go } = await openTab();
+    vi.stubGlobal('cancelAnimationFrame', clearTimeout);
+    vi.stubGlobal('requestAnimationFrame', (draw: FrameRequestCallback) =>
+      setTimeout(() => draw(performance.now()), 1),
+    );
+    app.playback.player.start();
+    onTestFinished(() => {
+      app.playback.player.stop();
+      vi.unstubAllGlobals();
+    });
+    const minute = new FirstMinute(app);
+    const offers = (label: RegExp) =>
+      vi.waitFor(() => expect(textOf(minute.template())).toMatch(label), SOON);
+    await go({ subject: { kind: 'first-minute' } });
+    // The later sentences and the look ahead come in one download.
+    await vi.dynamicImportSettled();
+    minute.next();
+    await offers(/Kill C$/);
+    chooseLayout(app.ui, layout);
+    const killed_ms = app.run.frame.now;
+    await app.actions.act(kill('C'));
+    await offers(/Add eggs$/);
+    expect([app.ui.layout, app.run.frame.now > killed_ms + 1]).toEqual([layout, hasPassage]);
+  },
+);
