@@ -9,21 +9,23 @@ import { plainText } from '../state/node-marks';
 import type { Gap } from '../state/outlook/outlook';
 import { includes, versionText } from './copies';
 import type { Facts } from './facts';
-import { failuresText, lostHintsText, lostKeysText } from './harm';
+import { failuresText, lostDisksText, lostHintsText, lostKeysText } from './harm';
 import { keyAccount } from './key';
 import { nodeAccount } from './node';
 import { readAccount } from './read';
 import { recoveryTexts, spentHintsText } from './recovery';
 import { repairToCome, transferToCome } from './repair';
 import { ringAccount } from './ring';
-import { roleText } from './role';
+import { roleText, scenarioTexts } from './role';
 import { essential, joined, type KeySentences, type Sentences } from './sentences';
 import { writeAccount } from './write';
 
 /** Returns no sentence if the facts name neither a key nor a node. */
 export function sentencesOf(facts: Facts): Sentences {
   const { harm = [], ...topic } = topicOf(facts);
-  const worst = [lostKeysText(facts), ...harm, failuresText(facts), lostHintsText(facts)];
+  const losses = [lostKeysText(facts), ...harm].filter(Boolean);
+  if (losses.length > 0) losses.push(lostDisksText(facts));
+  const worst = [...losses, failuresText(facts), lostHintsText(facts), ...scenarioTexts(facts)];
   return { ...topic, harm: worst.filter(Boolean) };
 }
 

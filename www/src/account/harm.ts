@@ -1,7 +1,7 @@
 /** The worst things that a fault can do. An account begins with them. */
 
 import { counted, plural } from '../../shared/prose.ts';
-import { ROUNDING_MS } from '../engine/actions';
+import { nodesOf, ROUNDING_MS } from '../engine/actions';
 import type { KeyView, OpView } from '../engine/types';
 import { nodeList } from '../state/node-marks';
 import { makerOf } from '../state/versions';
@@ -33,6 +33,13 @@ export function lostKeysText(facts: Facts): string {
     : `${share} ${plural(lost.length, 'is', 'are')} lost for good.`;
 }
 
+/** A title names only the faults that last, so one disk would seem to have lost the keys. */
+export function lostDisksText(facts: Facts): string {
+  const erased = nodesOf(facts.snap.actions, 'erase');
+  const isTold = erased.length > 1 && lostKeysOf(facts).length > 0;
+  return isTold ? `The disks of ${nodeList(erased)} were erased.` : '';
+}
+
 /** Names the requests for which no coordinator can reach a quorum. */
 export function failuresText(facts: Facts): string {
   const { r, w, quorum } = facts.snap.ring;
@@ -43,8 +50,9 @@ export function failuresText(facts: Facts): string {
   const isOfKey = facts.view && quorum !== 'sloppy';
   const need = Math.min(...needs);
   const wanted = `${need} ${plural(need, isOfKey ? 'replica' : 'node')}`;
+  const where = most > 0 && facts.snap.ring.cuts.length > 0 ? ' on any side of the partition' : '';
   const reached = most > 0 ? `only ${most}` : 'none';
-  return `${requests}${isOfKey ? ` of ${keyText(facts)}` : ''} now fail: they need ${wanted}, and can reach ${reached}.`;
+  return `${requests}${isOfKey ? ` of ${keyText(facts)}` : ''} now fail: they need ${wanted}, and can reach ${reached}${where}.`;
 }
 
 /** Returns the hints of a write that are gone with their holders' disks, and are still missed. */

@@ -1,5 +1,6 @@
 /** The account of a key's copies, for a fault that has hit no request. */
 
+import { ROUNDING_MS } from '../engine/actions';
 import type { KeyView, LostWrite, OpView } from '../engine/types';
 import { markNode } from '../state/node-marks';
 import { makerOf, wasDeleted } from '../state/versions';
@@ -56,7 +57,8 @@ export function anomalyText(facts: Facts, view: KeyView): string {
   const loss = lossOf(facts);
   if (!loss) return '';
   const what = loss.value === null ? 'delete' : `write of ${quoted(loss.value)}`;
-  return `The acknowledged ${what} is lost.`;
+  const isEarlier = loss.at_ms < (facts.began_ms ?? 0) - ROUNDING_MS;
+  return `The acknowledged ${what} ${isEarlier ? 'was lost before this what-if' : 'is lost'}.`;
 }
 
 /** Describes a key of which no node has a copy, although none was lost. */

@@ -151,13 +151,16 @@ export const COPY_CLAUSES: Clause[] = [
     run.newest.some((one) => run.copiesOf([one]).every(({ owner }) => owner)),
   ),
   clause(
-    '<nodes> ha(?:s|ve) (concurrent versions|a concurrent tombstone|the concurrent version “.*”)(?:, so <key> has siblings)?',
+    '<nodes> ha(?:s|ve) (concurrent versions|a concurrent tombstone|a concurrent version with the same value|the concurrent version “.*”)(?:, so <key> has siblings)?',
     (reading, names, what) => {
       const { run, it } = reading;
       const besides = (own: Version[]) => run.newest.filter((one) => !run.isAmong(own, one));
       // A write that was forwarded again and again has made its own siblings.
       const others = besides(besides(it)[0] ? it : (run.request?.versions ?? []));
-      const named = versionsNamed(reading, what);
+      const isEqual = ({ value }: Version) => it.some((one) => one.value === value);
+      const named = what.endsWith('same value')
+        ? others.filter(isEqual)
+        : versionsNamed(reading, what);
       const isNamed = what.endsWith('versions')
         ? others.length > 1
         : others.every((one) => run.isAmong(named, one));
@@ -211,11 +214,11 @@ export const COPY_CLAUSES: Clause[] = [
   ),
   clause('<node> is not a replica of <key>', ({ run }, name) => !run.replicas().includes(name)),
   about(
-    '<nodes> <absent>, so (?:a read|reads) can miss <it> until (?:one of them|<node>) returns',
+    '<nodes> <absent>, so (?:a read|reads) can miss <it> until (?:(?:one of them|<nodes>) returns|a hint is delivered)',
     (reading, names, how, _, awaited) =>
       areAbsent(reading, names, how) &&
       same(list(names), holdersOf(reading)) &&
-      [names, ''].includes(awaited),
+      list(awaited).every((name) => list(names).includes(name)),
     2,
   ),
   about(

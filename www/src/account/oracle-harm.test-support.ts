@@ -6,7 +6,7 @@ import { copiesIn, same, type Witness } from './oracle-witness.test-support';
 
 /** In the order in which they must be told. */
 const RANKS = [
-  /\blost( an acknowledged write)? for good| is lost\b|it is back/,
+  /\blost( an acknowledged write)? for good| is lost\b|was lost before this|it is back|were erased/,
   /now fail/,
   /lost .*hints? for/,
 ];
@@ -26,6 +26,23 @@ function doomed(run: Witness): { requests: string; most: number } {
 }
 
 export const HARM_CLAUSES: Clause[] = [
+  clause('The disks of <nodes> were erased', ({ run }, names) =>
+    same(
+      list(names),
+      run.names.filter((name) => run.suffered(name, 'erase')),
+    ),
+  ),
+  clause(
+    '<node> has restarted since, as the run had planned',
+    ({ run }, name) =>
+      run.nodes[name]?.state === 'up' &&
+      run.actions.some(
+        ({ nodes, from_ms, to_ms = 0 }) => nodes.includes(name) && to_ms > from_ms + 1,
+      ),
+  ),
+  clause('The scenario has also stopped some messages', ({ run }) =>
+    run.actions.some(({ kind }) => kind === 'message'),
+  ),
   clause(
     '(?:All|<count> of) <count> keys? (?:(is|are) lost|ha(?:s|ve) lost an acknowledged write) for good',
     ({ run }, some, all, isGone) => {
@@ -40,7 +57,7 @@ export const HARM_CLAUSES: Clause[] = [
     },
   ),
   clause(
-    '(Reads and writes|Reads|Writes)(?: of <key>)? now fail: they need <count> (?:replica|node)s?, and can reach (?:none|only <count>)',
+    '(Reads and writes|Reads|Writes)(?: of <key>)? now fail: they need <count> (?:replica|node)s?, and can reach (?:none|only <count>)(?: on any side of the partition)?',
     ({ run }, requests, need, reached) => {
       const { r, w } = run.ring;
       const truth = doomed(run);

@@ -80,7 +80,7 @@ function isRecovery(
   // The log names no sender of a chunk, or of what a coordinator repairs itself with.
   const hasSent = (name: string): boolean =>
     own.some(({ from, to, at_ms }) =>
-      ['', to].includes(from)
+      ['', to].includes(from) || (event === 'read-repair' && !run.replicas().includes(from))
         ? copiesIn(run.at(at_ms), run.key).some(({ node }) => node === name)
         : from === name,
     );

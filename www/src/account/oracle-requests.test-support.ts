@@ -183,7 +183,7 @@ export const REQUEST_CLAUSES: Clause[] = [
     run.comesTrue((nodes) => run.replicas().some((name) => run.hasAll(nodes, name, it))),
   ),
   clause(
-    'It (?:had (two|\\d+) coordinators, which )?made (two|\\d+) concurrent versions',
+    'It(?: had (two|\\d+) coordinators, which|s coordinators) made (two|\\d+) concurrent versions',
     ({ run, it }, makers, count) =>
       [count, ''].includes(makers) && new Set(it.map(run.idOf)).size === (Number(count) || 2),
   ),
@@ -198,6 +198,14 @@ export const REQUEST_CLAUSES: Clause[] = [
   }),
   clause('<node> was the coordinator in place of <node>', ({ run }, coordinator, first) => {
     return run.request?.coordinator === coordinator && run.replicas()[0] === first;
+  }),
+  clause('<node> was the fallback node in place of <node>', ({ run }, fallback, name) => {
+    const responders = run.request?.answers.map(({ node }) => node) ?? [];
+    return (
+      responders.includes(fallback) &&
+      ![...responders, ...run.replicas()].includes(name) &&
+      !run.replicas().includes(fallback)
+    );
   }),
   clause('<node> went down before its copy was on its disk', ({ run, it }, name) => {
     const since_ms = run.request?.started_ms ?? 0;
@@ -226,15 +234,15 @@ export const REQUEST_CLAUSES: Clause[] = [
     Boolean(run.request && isLost(run, run.request)),
   ),
   clause(
-    'The acknowledged (?:delete|write of “(.*?)…?”) is lost',
-    ({ run }, value) =>
-      (!lastAcknowledged(run) && run.hasEarlierLoss) ||
-      run.ops.some(
-        (op) =>
-          op.key === run.key &&
-          (value ? op.value?.startsWith(value) : op.kind === 'delete') &&
-          isLost(run, op),
-      ),
+    'The acknowledged (?:delete|write of “(.*?)…?”) (is lost|was lost before this what-if)',
+    ({ run }, value, when) => {
+      const isIt = (op: OpView): boolean =>
+        op.key === run.key &&
+        (value ? Boolean(op.value?.startsWith(value)) : op.kind === 'delete') &&
+        isLost(run, op);
+      const isFound = lastAcknowledged(run) ? run.ops.some(isIt) : run.hasEarlierLoss;
+      return isFound && (when === 'is lost' || !run.lostKeys.includes(run.key));
+    },
   ),
   clause(
     'The value (“.*”) was deleted, but it is back, because no tombstone is left',

@@ -37,7 +37,9 @@ function topicOf(facts: Facts, outlook: Outlook, ring: RingOutlook): Sentences {
   const absence = node && absenceOf(facts, node);
   // The count of a node's keys begins with that node's absence.
   const told = (required: string[], optional: string[] = [], counted = ''): Sentences => {
-    const opening = absence && node !== counted ? `${markNode(node)} is ${absence}.` : '';
+    const isErased = absence === 'down' && emptiedNodes(snap.actions).includes(node ?? '');
+    const disk = isErased ? ', and has lost its disk' : '';
+    const opening = absence && node !== counted ? `${markNode(node)} is ${absence}${disk}.` : '';
     return { required: [opening, ...required], optional };
   };
   const hasKeys = replicas.size > 0 || lostKeysOf(facts).length > 0;

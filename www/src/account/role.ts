@@ -1,5 +1,6 @@
 /** Says what the visitor's node has meant for a request, if the account of the request does not. */
 
+import { isCrash, lastsAt, ROUNDING_MS } from '../engine/actions';
 import type { KeyView, OpView } from '../engine/types';
 import { markNode } from '../state/node-marks';
 import { duration } from '../state/text';
@@ -8,14 +9,42 @@ import { hasHarmed } from './harm';
 import { requestText } from './outcome';
 import { replicasOf } from './reach';
 
+/** Names what the scenario has done meanwhile, so that the visitor's move does not seem to be the cause. */
+export function scenarioTexts(facts: Facts): string[] {
+  const { node = '', request, outlook, snap } = facts;
+  if (!outlook) return [];
+  const hasReturned = snap.actions.some(
+    (one) =>
+      isCrash(one) &&
+      one.nodes.includes(node) &&
+      Math.abs(one.from_ms - outlook.from_ms) < ROUNDING_MS &&
+      lastsAt(one, outlook.from_ms + ROUNDING_MS) &&
+      snap.state.nodes[node]?.state === 'up',
+  );
+  const isStopped =
+    request?.outcome === 'timeout' && snap.actions.some(({ kind }) => kind === 'message');
+  return [
+    hasReturned ? `${markNode(node)} has restarted since, as the run had planned.` : '',
+    isStopped ? 'The scenario has also stopped some messages.' : '',
+  ];
+}
+
 export function roleText(facts: Facts, view: KeyView, request: OpView): string {
   const { node, snap } = facts;
   if (!node || hasHarmed(facts)) return '';
   const { via, coordinator, answers, started_ms, latency_ms, outcome } = request;
   const holders = view.holders.map((holder) => snap.ring.nodes[holder.node]?.name);
   const parts = [via, coordinator, ...answers.map((one) => one.node), ...holders];
-  if (![...parts, ...replicasOf(facts, view)].includes(node))
-    return `${markNode(node)} is not a replica of ${keyText(facts)}.`;
+  if (![...parts, ...replicasOf(facts, view)].includes(node)) {
+    const order = view.walk.map((step) => snap.ring.nodes[step.node]?.name);
+    const successor = answers.find(
+      (one) =>
+        one.stands_in_for && order.includes(node) && order.indexOf(one.node) > order.indexOf(node),
+    );
+    return successor
+      ? `${markNode(successor.node)} was the fallback node in place of ${markNode(node)}.`
+      : `${markNode(node)} is not a replica of ${keyText(facts)}.`;
+  }
   if (outcome !== 'ok' || latency_ms === undefined) return '';
   const wasSlow = snap.actions.some(
     ({ kind, nodes, from_ms, to_ms = Infinity }) =>

@@ -10,7 +10,14 @@ import { type Facts, keyText, lossSince } from './facts';
 import { newestText } from './key';
 import { clientOf, failureText, faultDuring, requestText, retryText, subjectOf } from './outcome';
 import { absenceText, consequences, holdersText, untilReturn } from './placement';
-import { canBeRead, hasLostDiskSince, isReachable, largestQuorum, replicasOf } from './reach';
+import {
+  areSeparated,
+  canBeRead,
+  hasLostDiskSince,
+  isReachable,
+  largestQuorum,
+  replicasOf,
+} from './reach';
 import { essential, type KeySentences } from './sentences';
 
 export function writeAccount(facts: Facts, view: KeyView, write: OpView): KeySentences {
@@ -51,7 +58,9 @@ export function writeAccount(facts: Facts, view: KeyView, write: OpView): KeySen
   const hasTwins = made.versions.length > 1 && !made.isAmbiguous;
   const count = made.versions.length === 2 ? 'two' : made.versions.length;
   const result = `made ${count} concurrent versions.`;
-  const twins = hasTwins ? [[`It had ${count} coordinators, which ${result}`, `It ${result}`]] : [];
+  const twins = hasTwins
+    ? [[`It had ${count} coordinators, which ${result}`, `Its coordinators ${result}`]]
+    : [];
   // That no replica can serve it matters more than how it came about.
   const isServed = copies.nodes.some((name) => isReachable(facts, name));
   const others = siblingTexts(facts, view, made.versions);
@@ -61,7 +70,7 @@ export function writeAccount(facts: Facts, view: KeyView, write: OpView): KeySen
       others,
       required,
       optional: [
-        ...twins.map((forms) => forms.slice(isServed ? 0 : 1)),
+        ...twins.map((forms) => (isServed ? forms : essential(forms.slice(1)))),
         unsyncedText(facts, write, copies),
         ...consequences(facts, view, copies, write),
         hasTwins ? '' : substitution(facts, view, write),
@@ -122,9 +131,11 @@ function siblingTexts(facts: Facts, view: KeyView, own: readonly Version[]): str
   const holders = holdersOf(copiesOf(facts, view, others));
   const [other, more] = others;
   if (!other || holders.length === 0) return undefined;
-  const one = other.deleted
-    ? 'a concurrent tombstone'
+  const isEqual = own.some(({ value }) => value === other.value);
+  const version = isEqual
+    ? 'a concurrent version with the same value'
     : `the concurrent version ${quoted(other.value)}`;
+  const one = other.deleted ? 'a concurrent tombstone' : version;
   const fact = `${withVerb(holders, 'has', 'have')} ${more ? 'concurrent versions' : one}`;
   return [`${fact}, so ${keyText(facts)} has siblings.`, `${fact}.`];
 }
@@ -150,7 +161,12 @@ function successText(facts: Facts, view: KeyView, write: OpView, copies: Copies)
   };
   const skipped = replicas.filter(isSkipped);
   const succeeded = `${subjectOf(write)} succeeded`;
-  if (skipped.length > 0) return `${succeeded} without ${nodeList(skipped)}.`;
+  const isAcross = (name: string): boolean =>
+    !responders.includes(name) &&
+    !copies.nodes.includes(name) &&
+    areSeparated(facts, write.coordinator ?? '', name);
+  const without = replicas.filter((name) => skipped.includes(name) || isAcross(name));
+  if (skipped.length > 0) return `${succeeded} without ${nodeList(without)}.`;
   const { node } = facts;
   const isBystander = node && isSpared(facts, view, write, copies);
   return `${succeeded}${isBystander ? `, and did not need ${markNode(node)}` : ''}.`;

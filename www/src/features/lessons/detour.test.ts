@@ -99,7 +99,7 @@ test.each([[[]], [[kill('C')]]])(
 
 test('a coordinator that read repair updates is not named as the source', async () => {
   const { act } = await playing(12, 5);
-  expect(await act(isolate('F'))).toContain('Read repair updated A and B after');
+  expect(await act(isolate('F'))).toContain('Read repair updated A and B from C after');
 });
 
 test('the owner of a stranded hint can be restarted too', async () => {
@@ -184,7 +184,7 @@ test('a timeout is not blamed on a fault that had ended before the request', asy
   await act({ get: { key: 'note', via: 'A' } });
   for (const node of 'BCDEF') await act(kill(node));
   const text = await act({ get: { key: run.snap.key.key, via: 'A' } });
-  expect(text).toMatch(/^The read timed out/);
+  expect(text).toMatch(/\. The read timed out/);
 });
 
 test('a detour from a screen before the step’s own returns to that screen', async () => {

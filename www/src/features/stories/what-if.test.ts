@@ -173,7 +173,7 @@ test('an erased replica that returns is refilled, and the account says by what',
 
 test('an account waits for a later write that is half way, and tells it apart', async () => {
   expect(await sequelOf('a current read', /reads/, kill('H', 'lose'), restart('H'))).toMatch(
-    /read returned “figs” .* A write has followed\. H, I and J store the newest .* Read repair refilled H/,
+    /read returned “figs” .* A write has followed\. H, I and J store the newest .* Read repair updated H/,
   );
 });
 

@@ -75,7 +75,7 @@ export async function keyOutlook(
     .filter(
       ({ isGain, hint_for, reason }) => isGain && hint_for === null && MECHANISMS.includes(reason),
     )
-    .map((change) => ({ ...change, peer: change.peer ?? responderOf(trace, change) }))
+    .map((change) => ({ ...change, peer: responderOf(history, change) ?? change.peer }))
     .map(({ reason, node, peer, wasEmpty, at_ms }) => ({
       mechanism: reason as Mechanism,
       to: name(node),
@@ -101,19 +101,20 @@ export async function keyOutlook(
   return { from_ms: now, rest_ms, recoveries, spentHints, lostHints, gaps, settings, trace, moves };
 }
 
-/** Returns the node from whose response a coordinator has repaired its own replica. */
-function responderOf({ requests }: KeyTrace, change: TracedChange): number | null {
-  const { reason, node, versions, at_ms } = change;
-  const calls = requests.flatMap((one) =>
-    one.is_read && one.coordinator === node ? one.calls : [],
+/** Returns whose response a read repair has come from, if its coordinator had no such copy itself. */
+function responderOf(history: KeyHistory, change: TracedChange): number | undefined {
+  const { reason, node, peer, versions, at_ms } = change;
+  if (reason !== 'read_repair' || history.replicasAt(at_ms).includes(peer ?? -1)) return undefined;
+  const read = history.trace.requests.findLast(
+    (one) => one.is_read && one.coordinator === (peer ?? node) && one.started_ms <= at_ms,
   );
-  const source = calls.findLast(
+  const sources = (read?.calls ?? []).filter(
     (call) =>
       call.node !== node &&
       (call.answered_ms ?? Infinity) <= at_ms &&
       call.versions.some((one) => versions.includes(one)),
   );
-  return reason === 'read_repair' && source ? source.node : null;
+  return sources.sort((one, other) => (one.answered_ms ?? 0) - (other.answered_ms ?? 0))[0]?.node;
 }
 
 /** Returns when the repairs are on disk, so that a kill at rest cannot undo one, or else when the next request begins. */
