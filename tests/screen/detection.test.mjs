@@ -275,6 +275,8 @@ test.each(
   expect(one.frames[1].caption).toContain(`${node} ${lead}, but nobody is told`);
   const running = NAMES.filter((name) => name !== node);
   expect(one.suspicions).toBe(running.map((name) => `${name}:${node}`).join(' '));
+  expect(one.caption).toContain(`no news of ${node} for 10 s`);
+  if (node <= 'C' && disk === 'lose') expect(one.caption).toContain(`${node} ${lead}. Gossip`);
   if (node > 'C') expect(one.caption).toMatch(/suspect it\. It has no part in the cart/);
   const captions = await one.finish();
   expect(captions.join(' ')).toContain(`skipped ${node > 'C' ? 'C' : node} because it suspects`);

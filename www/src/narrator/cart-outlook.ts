@@ -12,7 +12,7 @@ import { isAtRest, type Outlook } from '../state/outlook/outlook';
 import { nextBeat } from '../state/outlook/play';
 import { Cart } from './cart';
 import { CartGossip, hasTimePassed, type Passage, passageKill } from './cart-gossip';
-import { returning, withDetection, withTimeouts } from './detection';
+import { afterLostDisk, returning, withDetection, withTimeouts } from './detection';
 import { narrate } from './narrator';
 import type { Narration } from './statements';
 
@@ -88,7 +88,9 @@ export class CartOutlook {
     if (stretch?.is === 'passage') return passageNarration(stretch.passage.node, stretch.passage);
     if (stretch?.is === 'return')
       return { statement: returning(detection) ?? { is: 'settling' }, action: { do: 'continue' } };
-    return withDetection(plain, cart, detection);
+    const hasLostDisk = plain.statement.is === 'account' && passageKill(run, cart)?.hasLostDisk;
+    const statement = hasLostDisk && afterLostDisk(cart, detection);
+    return statement ? { ...plain, statement } : withDetection(plain, cart, detection);
   }
 
   get #validLook(): Look | undefined {

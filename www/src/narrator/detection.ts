@@ -68,17 +68,28 @@ function noticing(statement: Untouched, cart: Cart, detection: Detection): State
     // Simulated time stands still by now, so only real nodes are still gossiping.
     return silent && cart.snap.live ? { is: 'gossiping', node, runtime, hasLostDisk } : undefined;
   }
-  const timedOut = followed.opinions.flatMap((it) => (it.suspicion?.isTimeout ? it.node : []));
-  const isReplica = cart.replicas.includes(node);
   const invitesKill = statement.is === 'stored' && statement.next === 'kill';
-  return {
-    is: 'suspected',
-    node,
-    limit_ms,
-    timedOut,
-    hasOldNews: timedOut.length < followed.opinions.length,
-    next: isReplica ? 'write' : invitesKill ? 'kill' : 'nothing',
-  };
+  const next = cart.replicas.includes(node) ? 'write' : invitesKill ? 'kill' : 'nothing';
+  return { ...suspicionOf(followed, limit_ms), next };
+}
+
+function suspicionOf({ name, opinions }: Followed, limit_ms: number) {
+  const timedOut = opinions.flatMap(({ node, suspicion }) => (suspicion?.isTimeout ? node : []));
+  const hasOldNews = timedOut.length < opinions.length;
+  return { is: 'suspected', node: name, limit_ms, timedOut, hasOldNews } as const;
+}
+
+/**
+ * Ends the passage that has followed the loss of a replica's disk. It takes the place of the account
+ * only if the other replicas store the cart, so that nothing is lost.
+ */
+export function afterLostDisk(cart: Cart, detection: Detection): Statement | undefined {
+  const { limit_ms } = detection;
+  const [followed] = detection.followed;
+  if (!followed || limit_ms === undefined || !isSuspectedByAll(followed)) return undefined;
+  const others = cart.replicas.filter((name) => name !== followed.name);
+  if (!cart.isAvailable || !cart.isSeen || !others.every(cart.isCurrent)) return undefined;
+  return { ...suspicionOf(followed, limit_ms), hasLostDisk: true, next: 'nothing' };
 }
 
 /** Returns the page's own write, if the picture shows it and no fault has followed its start. */

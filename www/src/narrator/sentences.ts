@@ -98,7 +98,7 @@ const SENTENCES: Sentences = {
   },
   killed: (one) => `${failureOf(one)}. Can Ann still add to her cart?`,
   gossiping: (one) => detection.gossiping(failureOf(one), one.node),
-  suspected: detection.suspected,
+  suspected: (one) => `${one.hasLostDisk ? `${failureOf(one)}. ` : ''}${detection.suspected(one)}`,
   returning: detection.returning,
   paused: ({ nodes }) => `${withVerb(nodes, 'is', 'are')} paused.`,
   'enough-replicas': ({ hints, nodes, n, route }) => {

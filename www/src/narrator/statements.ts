@@ -74,6 +74,7 @@ export type CartStatement =
       limit_ms: number;
       timedOut: string[];
       hasOldNews: boolean;
+      hasLostDisk?: boolean;
       next: 'write' | 'kill' | 'nothing';
     }
   /** The node runs again, and these nodes still suspect it. */

@@ -9,31 +9,36 @@ import { openTab } from './navigation/tab.test-support';
 
 const SOON = { timeout: 30_000, interval: 5 };
 
+async function withMilk() {
+  vi.stubGlobal('dynamoAnimations', 'skip');
+  const { app, go } = await openTab();
+  vi.stubGlobal('cancelAnimationFrame', clearTimeout);
+  vi.stubGlobal('requestAnimationFrame', (draw: FrameRequestCallback) =>
+    setTimeout(() => draw(performance.now()), 1),
+  );
+  app.playback.player.start();
+  onTestFinished(() => {
+    app.playback.player.stop();
+    vi.unstubAllGlobals();
+  });
+  const minute = new FirstMinute(app);
+  const offers = (label: RegExp) =>
+    vi.waitFor(() => expect(textOf(minute.template())).toMatch(label), SOON);
+  await go({ subject: { kind: 'first-minute' } });
+  // The later sentences and the look ahead come in one download.
+  await vi.dynamicImportSettled();
+  minute.next();
+  await offers(/Kill C$/);
+  return { app, offers };
+}
+
 test.each([
   ['learn', true],
   ['explore', false],
 ] as const)(
   'in %s, whether a passage follows a visitor’s kill is %s',
   async (layout, hasPassage) => {
-    vi.stubGlobal('dynamoAnimations', 'skip');
-    const { app, go } = await openTab();
-    vi.stubGlobal('cancelAnimationFrame', clearTimeout);
-    vi.stubGlobal('requestAnimationFrame', (draw: FrameRequestCallback) =>
-      setTimeout(() => draw(performance.now()), 1),
-    );
-    app.playback.player.start();
-    onTestFinished(() => {
-      app.playback.player.stop();
-      vi.unstubAllGlobals();
-    });
-    const minute = new FirstMinute(app);
-    const offers = (label: RegExp) =>
-      vi.waitFor(() => expect(textOf(minute.template())).toMatch(label), SOON);
-    await go({ subject: { kind: 'first-minute' } });
-    // The later sentences and the look ahead come in one download.
-    await vi.dynamicImportSettled();
-    minute.next();
-    await offers(/Kill C$/);
+    const { app, offers } = await withMilk();
     chooseLayout(app.ui, layout);
     const killed_ms = app.run.frame.now;
     await app.actions.act(kill('C'));
@@ -41,3 +46,15 @@ test.each([
     expect([app.ui.layout, app.run.frame.now > killed_ms + 1]).toEqual([layout, hasPassage]);
   },
 );
+
+test.each([
+  [{ restart: { node: 'C' } }, /Kill C$/],
+  [kill('D'), /Add eggs$/],
+])('the command %j ends a passage at once', async (command, offer) => {
+  const { app, offers } = await withMilk();
+  vi.stubGlobal('dynamoAnimations', 'hold');
+  await app.actions.act(kill('C'));
+  await vi.waitFor(() => expect(app.playback.player.playing).toBe(true), SOON);
+  await app.actions.act(command);
+  await offers(offer);
+});

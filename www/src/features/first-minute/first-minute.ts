@@ -219,7 +219,8 @@ export class FirstMinute {
     this.#start = outlook()?.current ? 'on-command' : 'on-outlook';
     // Until the download has ended, the run plays the work that the page can see.
     const isWorking = (): boolean => (outlook() ? !outlook()?.isAtRest : this.#hasWork);
-    const find = () => outlook()?.nextBeat() ?? session.ask('beat', {});
+    // A command interrupts a step before the engine has taken it. The next step must know of it.
+    const find = () => session.pull().then(() => outlook()?.nextBeat() ?? session.ask('beat', {}));
     if (outlook() && this.#start === 'on-outlook') {
       this.#ahead.retry();
       this.#ahead.look();

@@ -38,3 +38,23 @@ test('news from a node that was down waits until the page has seen it return', (
   recording.onFaults(faults(400, {}));
   expect(order(recording.read([1, 2]))).toEqual(['faults at 101', '1 at 101', '2 at 101']);
 });
+
+test('a call from a node that has restarted, but not reported, is not taken for gossip', () => {
+  const recording = new GossipRecording(1, []);
+  report(recording, 1, undefined, 1);
+  recording.onFaults(faults(300, { 1: 'crashed' }));
+  const call = { caller: 1, heartbeat };
+  const events = [350, 5_000].map((at_ms) => ({
+    kind: 'heartbeat',
+    node: 2,
+    from: 1,
+    call,
+    at_ms,
+    heartbeat,
+  }));
+  vi.spyOn(performance, 'now').mockReturnValue(9_000);
+  recording.onReport(2, { incarnation: 1, node: { now_ms: 9_000 }, gossip: { events } }, 9_000);
+  const heard = recording.read([2]).entries.filter(({ node }) => node === 2);
+  // The first message left before the kill.
+  expect(heard.map((it) => it.call)).toEqual([call, undefined]);
+});

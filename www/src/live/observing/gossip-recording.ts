@@ -142,6 +142,12 @@ export class GossipRecording implements GossipListener {
     }
   }
 
+  /** A node that calls although it has been down for a while has restarted, and is yet to report. */
+  #hasRecordOf(node: number, at_ms: number): boolean {
+    const { down = {}, at_ms: since = at_ms } = this.#faults ?? {};
+    return this.#sources.has(node) && !(node in down && at_ms > since + RESTART_MS);
+  }
+
   /** Machines' clocks differ, and the page learns late that a node is back. */
   #releaseCauses(event: GossipEvent): void {
     const { node, from = node, at_ms, call } = event;
@@ -161,7 +167,7 @@ export class GossipRecording implements GossipListener {
       this.#release(teller.pending, Math.max(cause, greeting) + 1, at_ms);
     }
     // Without the caller's record, a greeting cannot be told from gossip.
-    if (call && !this.#sources.has(call.caller)) event.call = undefined;
+    if (call && !this.#hasRecordOf(call.caller, at_ms)) event.call = undefined;
     Object.assign(this.#sources.get(node)?.read ?? {}, { [event.kind]: event });
   }
 }
