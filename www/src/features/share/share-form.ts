@@ -142,7 +142,7 @@ export class ShareForm {
     const whole = (event: Event) => (event.target as HTMLInputElement).select();
     const about = this.#isExact
       ? `This run at ${seconds(run.at_ms)} s, with every action so far and your selection. Anyone with the link can rewind it, continue it and act in it.`
-      : 'This step of the lesson, from its beginning and without your answers.';
+      : 'This screen of the lesson, without your answers. A question that comes before it is asked first.';
     const choice = html`<label class="check"><input type="checkbox" .checked=${this.#isExact}
       @change=${this.#toggleExact} /> Include my answers and changes</label>`;
     return html`<p>${about}</p>

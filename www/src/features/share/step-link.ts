@@ -1,6 +1,7 @@
-/** The short address of a built-in lesson's step, and whether it shows what the user sees. */
+/** The short address of a built-in lesson's screen, and whether it shows what the user sees. */
 
 import type { App } from '../../state/app';
+import { screensOf } from '../../state/content/screens';
 import { hasOwnCommands } from '../../state/guide/solution';
 import { isLearn } from '../../state/layout';
 
@@ -9,7 +10,9 @@ type Deps = Pick<App, 'run' | 'ui' | 'guide'>;
 /** Returns undefined outside a built-in lesson. */
 export function stepQuery({ run: { subject }, guide }: Deps): string | undefined {
   if (subject.kind !== 'lesson' || !guide.isLesson) return undefined;
-  return `?lesson=${subject.id}${guide.at > 0 ? `&step=${guide.at + 1}` : ''}`;
+  const screen = guide.step ? screensOf(guide.step).indexOf(guide.screen) : 0;
+  const part = (name: string, index: number) => (index > 0 ? `&${name}=${index + 1}` : '');
+  return `?lesson=${subject.id}${part('step', guide.at)}${part('screen', screen)}`;
 }
 
 /** Answers and reference solutions are no change, but commands and a figure's settings are. */
