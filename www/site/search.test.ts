@@ -23,9 +23,7 @@ test('four in five of the learners’ questions have their answer among the firs
 });
 
 test('a search finds a later screen of a step, and links to it', () => {
-  const [{ href = '' } = {}] = search(
-    'Must Ann wait for all three replicas? The slowest would hold her up',
-  );
+  const [{ href = '' } = {}] = search('Why did D not coordinate the write itself?');
   expect(href).toBe('../?lesson=1&step=3&screen=5');
 });
 

@@ -105,7 +105,7 @@ test(
     await allShow(outro, 'milk, eggs');
 
     await page.keyboard.press('PageUp');
-    await allShow(question, 'milk, eggs', 'How do the eggs reach C?');
+    await allShow(question, 'milk, eggs', 'How do the eggs first reach C?');
     await expect(page.getByRole('button', { name: /compare.*1 vote\b/ })).toBeVisible();
     await speaker.keyboard.press('PageUp');
     await allShow(intro, 'milk');
@@ -132,7 +132,9 @@ test(
     await again.goto(url);
     await again.getByRole('button', { name: 'Resume class' }).click();
     await expect(shownText(again, '1 of 1 voted')).toBeVisible(soon);
-    await expect(again.getByRole('heading', { name: 'How do the eggs reach C?' })).toBeVisible();
+    await expect(
+      again.getByRole('heading', { name: 'How do the eggs first reach C?' }),
+    ).toBeVisible();
   },
 );
 

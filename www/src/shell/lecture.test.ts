@@ -52,7 +52,7 @@ test('it leads from the outline to the summary, and Page Up passes the same scre
     ...steps,
     'summary',
   ]);
-  expect(screens.join()).toContain('1.3 -1,1.3 asked,1.3 over,1.3 +1,1.3 +3,1.4 over');
+  expect(screens.join()).toContain('1.3 -2,1.3 -1,1.3 asked,1.3 over,1.3 +1,1.4 over');
   await clickOn(app);
   for (const screen of screens.reverse()) {
     expect(screenOf(app)).toBe(screen);
@@ -75,7 +75,7 @@ test.each([
 
 test.each([
   [1, 11, '2.1 -1'],
-  [2, 8, '3.1 -1'],
+  [2, 8, '3.1 asked'],
   [6, 11, '8.5 -2'],
 ])('one that was stored at the exam question %i.%i goes on to %s', async (lesson, step, next) => {
   const tab = await openTab();
@@ -92,7 +92,7 @@ const RELEASED = new URL(
 );
 
 test.each([
-  ['recap', '2.7 over', '3.1 -1'],
+  ['recap', '2.7 over', '3.1 asked'],
   ['question', '5.3 asked', '5.3 over'],
   ['summary', 'summary', 'summary'],
 ])('one that 0826de50 stored at a %s opens at %s, and goes on to %s', async (name, same, next) => {

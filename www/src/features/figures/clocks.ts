@@ -106,12 +106,13 @@ function picture({ result: { versions, latest } }: Shown): TemplateResult {
     ${versions.map((one, i) =>
       card(one, layout.cards[i] ?? { column: 0, y: 0 }, latest.includes(one.name)),
     )}</svg></div>
-    <p class="figure-legend">Filled: the coordinating node’s counter. Dashed: superseded.</p>`;
+    <p class="figure-legend">Filled: the coordinating node’s counter.
+      ${versions.length > 1 ? 'Dashed: superseded.' : nothing}</p>`;
 }
 
 function origin({ name, client, via, clock, context }: MadeVersion): string {
   const raised = `Node ${via} sets its own counter to ${clock[via]}, so ${name} has ${bracketed(clock)}.`;
-  if (context.names.length === 0) return `${client}’s first write has no context. ${raised}`;
+  if (context.names.length === 0) return `${client} began with an empty clock. ${raised}`;
   return `${client}’s write carries the context ${bracketed(context.clock)}. ${raised}`;
 }
 

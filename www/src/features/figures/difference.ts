@@ -128,7 +128,7 @@ const FIND: Part = {
     const left = at < LARGE ? 2 * at : at - (at % 2);
     return html`<div class="hash-tree large-tree"><div class="figure-readings">
         ${reading(hashesSent(scene.result.setup), 'hashes sent')}
-        ${reading(LARGE - leavesOf(at, LARGE).size, `of ${LARGE} carts need no sending`)}</div>
+        ${reading(LARGE - leavesOf(at, LARGE).size, `of ${LARGE} carts ruled out`)}</div>
       ${descentTree(LARGE, at)}
       <div class="branch-pair">${[left, left + 1].map((one) => branchButton(scene, one))}</div></div>`;
   },
@@ -136,7 +136,7 @@ const FIND: Part = {
     const [at, last = 1] = [reached(result), result.setup.opened.at(-1)];
     if (at >= LARGE) {
       return html`<b>Found: ${rangeText(at)}. Only this cart is sent.</b>
-        Each level halves the search, so twice as many carts cost only two more hashes.`;
+        Twice as many carts would add only one level to the search.`;
     }
     if (last !== at) {
       return html`<b>A and B have the same hash for ${rangeText(last)}.</b>

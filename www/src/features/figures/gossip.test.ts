@@ -90,8 +90,10 @@ test('no node starts two exchanges in a round, and the captions count pushes and
     const { caption } = await show(FIGURE, 1, { rounds: Array(round).fill(NO_FAULTS) });
     const counted = round < 4 ? told : informed.filter(({ from }) => from === 0);
     const pulls = counted.filter(({ hasPulled }) => hasPulled).length;
-    expect(caption).toMatch(
-      RegExp(` ${counted.length - pulls}( got a call[^.]*)?, and ${pulls} called`),
-    );
+    const [, pushed, pulled = 0] =
+      /Solid arrows: (\d+)(?:.*Dotted arrows: (\d+))?/.exec(caption) ??
+      /it called (\d+), and (\d+) called it/.exec(caption) ??
+      [];
+    expect([pushed, pulled].map(Number)).toEqual([counted.length - pulls, pulls]);
   }
 });

@@ -36,8 +36,8 @@ function typedKey({ typed, ranges }: Hashing): SVGTemplateResult | typeof nothin
   if (!typed || !owner) return nothing;
   const end = owner.to + (owner.to < typed.angle ? 1 : 0);
   const outside = RADIUS + DISC + 9;
-  const arrow = svg`<path class="way" d=${arc(typed.angle, end, outside)} />
-    <path d="M2 0l-8 -4.5v9z" transform="rotate(${end * DEGREES}) translate(0 ${-outside})" />`;
+  const arrow = svg`<g class="walk"><path class="way" d=${arc(typed.angle, end, outside)} />
+    <path d="M2 0l-8 -4.5v9z" transform="rotate(${end * DEGREES}) translate(0 ${-outside})" /></g>`;
   return svg`<g class="typed">${end - typed.angle > ARROW_TURNS ? arrow : nothing}
     <path class="way" d="M${pt(polar(typed.angle, RADIUS))}L${pt(polar(typed.angle, outside))}" />
     <path class="mark" d="M0 -9l7 9l-7 9l-7 -9z"

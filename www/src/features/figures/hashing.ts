@@ -75,6 +75,7 @@ const JOIN: Part = {
       'Under hash mod n',
       keys.map(({ modulo }) => modulo),
     ),
+    html`<small>A square is a key, coloured if it moves.</small>`,
   ],
   caption({ keys, setup }) {
     if (setup.joinsAt === null)
@@ -84,8 +85,9 @@ const JOIN: Part = {
       from === undefined
         ? `No key lies in ${NEWCOMER}’s short range, so none moves.`
         : `${NEWCOMER} takes keys only from ${nameOf(from)}, the next node clockwise.`;
-    const needless = keys.filter(({ modulo }) => hasMoved(modulo) && modulo[1] < NODES).length;
-    return html`<b>${onRing}</b> Under hash mod n, ${needless} keys even move between old nodes.`;
+    const moved = keys.map(({ modulo }) => modulo).filter(hasMoved);
+    const needless = moved.filter(([, to]) => to < NODES).length;
+    return html`<b>${onRing}</b> Hash mod n moves ${moved.length}, and ${needless} of those do not even go to ${NEWCOMER}.`;
   },
   control: ({ setup: { joinsAt }, change }) =>
     slider({

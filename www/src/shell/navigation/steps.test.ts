@@ -82,8 +82,8 @@ test.each(LESSONS.slice(0, 7))(
 );
 
 test.each([
-  ['3', undefined, '-1 asked'],
-  ['3', '2', '0 asked'],
+  ['3', undefined, '-2 asked'],
+  ['3', '3', '0 asked'],
   // The screens after a question would give its answer away.
   ['3', '4', '0 asked'],
   ['9', '4', '2 over'],
@@ -113,6 +113,28 @@ test('the shared address opens the step, until a command changes the lesson', as
   expect([stateOf(friend.app), friend.app.ui.notice]).toEqual([stateOf(tab.app), '']);
   await tab.app.actions.command({ crash: { node: 'F' } });
   expect(isLessonUnchanged(tab.app)).toBe(false);
+});
+
+test.each([
+  [1, 1, 2, '?lesson=1&screen=3'],
+  [2, 1, 1, '?lesson=2&screen=2'],
+  [2, 3, 0, '?lesson=2&step=3'],
+  [2, 3, 1, '?lesson=2&step=3&screen=2'],
+  [2, 4, 2, '?lesson=2&step=4&screen=3'],
+])('at %i.%i, after %i presses, %s opens the same screen', async (lesson, step, presses, query) => {
+  const { app } = await (await openTab()).enter({ lesson: `${lesson}`, step: `${step}` });
+  for (let i = 0; i < presses; i++) await app.guide.next();
+  expect(stepQuery(app)).toBe(query);
+  const friend = await (await openTab()).enter(paramsIn(query));
+  expect([stateOf(friend.app), friend.app.guide.screen]).toEqual([stateOf(app), app.guide.screen]);
+});
+
+test('leaving a screen before a step’s own does not select its key in the next run', async () => {
+  const { app, go } = await openTab();
+  await go(toLesson(2));
+  expect([app.guide.screen, app.ui.selection.key]).toEqual([-1, 'cart:ann']);
+  await go({ subject: { kind: 'shop' } });
+  expect(app.ui.selection.key).toBe('');
 });
 
 test.each([
