@@ -20,20 +20,20 @@ test('the first minute and lesson 1 are completed by ear', async (t) => {
     ['Kill B too', /would refuse/],
     ['Add jam', /sloppy quorum/],
     ['Restart both', /hand/],
-    ['Take the course', /a key-value store that spreads/],
+    ['Take the course', /spreads them over many machines/],
     ['Next', /central directory/],
     ['Next', /A hash function/],
     ['Next', /hash mod n/],
     ['Next', /into a circle/],
     ['Next', /called consistent hashing/],
     ['Next', /survive growth/],
-    ['Next', /Each is a replica/],
+    ['Next', /number of replicas is called N/],
+    ['Next', /is called W/],
     ['Next', /What does D do/],
     ['It forwards', /Correct\. .* forwards the write/, BACK],
     ['Next', /is its coordinator/],
-    ['Next', /new version number/],
-    ['Next', /is called W/],
-    ['Next', /Any node can coordinate/],
+    ['Next', /newer than the old one/],
+    ['Next', /a read is not forwarded/],
     ['Next', /Which nodes will store/],
     ['All six', /every node stored every cart/, BACK],
     ['Next', /preference list/],
@@ -51,7 +51,7 @@ test('the first minute and lesson 1 are completed by ear', async (t) => {
     ['Next', /several hops/],
     ['Next', /few hundred nodes/],
     ['Next', /none is in charge/],
-    ['Next', /hashes to exactly 70/],
+    ['Next', /hashes to 70/],
   ]) {
     await choose(button, key);
     await hear(words);
@@ -59,7 +59,7 @@ test('the first minute and lesson 1 are completed by ear', async (t) => {
   await moveTo(/D at 55, E at 70/, 'Down');
   await moveTo(/Exam question 1 of 2/, 'Up');
   for (const [button, words, key] of [
-    ['E, F and A', /includes its own position/],
+    ['E, F and A', /which includes its own position/],
     ['Next', /main advantage/],
     ['It moves fewer keys', /Only the keys in one arc/, BACK],
   ]) {

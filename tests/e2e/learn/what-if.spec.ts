@@ -20,7 +20,7 @@ interface Place {
 }
 
 async function openLesson(ring: Playground): Promise<Locator> {
-  await ring.page.goto('/?lesson=1&step=3&screen=2');
+  await ring.page.goto('/?lesson=1&step=3&screen=3');
   const choice = ring.button(/It forwards the write/);
   await expect(choice).toHaveAttribute('aria-disabled', 'false', SLOW);
   return choice;

@@ -71,10 +71,10 @@ test(
   'a phone and the speaker’s window follow a step’s three screens',
   phones,
   async ({ page, browser }) => {
-    const { before: [first] = [], after: [last] = [], ...own } = lessonNumber(3).guide[0] as Step;
+    const { before: [first] = [], after: [last] = [], ...own } = lessonNumber(5).guide[3] as Step;
     const [intro, question, outro] = [first, own, last].map((one) => plain(one?.say ?? '?'));
     await animations(page, 'skip');
-    await page.goto(`${url}?lesson=3`);
+    await page.goto(`${url}?lesson=5&step=4`);
     await page.getByRole('button', { name: 'Class', exact: true }).click();
     const link = `http://${await page.locator('.wayin .address').textContent()}`;
     const phone = await openPhone(browser, link);
@@ -95,18 +95,18 @@ test(
     await expect(answers).toBeHidden();
     await expect(speaker.getByRole('region', { name: 'Next' })).toContainText(question ?? '');
     await page.keyboard.press('PageDown');
-    await answers.getByRole('button', { name: /A and B compare/ }).click();
+    await answers.getByRole('button', { name: /sees the eggs/ }).click();
     await expect(shownText(page, '1 of 1 voted')).toBeVisible(soon);
     await speaker.keyboard.press('PageDown');
-    await expect(page.getByRole('button', { name: /compare.*1 vote\b/ })).toBeVisible(soon);
+    await expect(page.getByRole('button', { name: /the eggs.*1 vote\b/ })).toBeVisible(soon);
     await speaker.keyboard.press('PageDown');
-    await expect(page.locator('.why2')).toContainText('Not quite. Replicas do compare', soon);
+    await expect(page.locator('.why2')).toContainText('Not quite. No message crosses', soon);
     await page.keyboard.press('PageDown');
     await allShow(outro, 'milk, eggs');
 
     await page.keyboard.press('PageUp');
-    await allShow(question, 'milk, eggs', 'How do the eggs first reach C?');
-    await expect(page.getByRole('button', { name: /compare.*1 vote\b/ })).toBeVisible();
+    await allShow(question, 'milk, eggs', 'What happens this time?');
+    await expect(page.getByRole('button', { name: /the eggs.*1 vote\b/ })).toBeVisible();
     await speaker.keyboard.press('PageUp');
     await allShow(intro, 'milk');
     await page.reload();
@@ -118,23 +118,21 @@ test(
   'a closed tab resumes an open vote, and not the screens before it',
   phones,
   async ({ page, context, browser }) => {
-    await page.goto(`${url}?lesson=3&step=1&screen=2`);
+    await page.goto(`${url}?lesson=5&step=4&screen=2`);
     await expect(page.getByRole('button', { name: /Not sure/ })).toBeVisible(soon);
     await page.getByRole('button', { name: 'Class', exact: true }).click();
     const phone = await openPhone(
       browser,
       `http://${await page.locator('.wayin .address').textContent()}`,
     );
-    await phone.getByRole('button', { name: /D delivers/ }).click();
+    await phone.getByRole('button', { name: /times out/ }).click();
     await expect(shownText(page, '1 of 1 voted')).toBeVisible(soon);
     await page.close();
     const again = await context.newPage();
     await again.goto(url);
     await again.getByRole('button', { name: 'Resume class' }).click();
     await expect(shownText(again, '1 of 1 voted')).toBeVisible(soon);
-    await expect(
-      again.getByRole('heading', { name: 'How do the eggs first reach C?' }),
-    ).toBeVisible();
+    await expect(again.getByRole('heading', { name: 'What happens this time?' })).toBeVisible();
   },
 );
 

@@ -11,6 +11,8 @@ const button = (page: Page, name: string) => page.getByRole('button', { name, ex
 /** Presses Page Down in `from`, and waits until the lesson has moved. */
 async function click(page: Page, from = page): Promise<void> {
   const text = async () => (await page.locator('.lesson, .finding').allTextContents()).join();
+  // A figure that is still loading would look like the answer to the press.
+  await expect(page.locator('.step-figure[aria-busy=true]')).toHaveCount(0);
   const before = await text();
   await from.keyboard.press('PageDown');
   const isMoved = async () => (await text()) !== before || page.getByRole('dialog').isVisible();
@@ -32,17 +34,23 @@ test('the whole lecture runs with Page Down alone, pressed in either window', as
   const speaker = await opened;
   await expect(speaker.getByRole('banner')).toContainText('Lesson 1');
 
-  const solved = new Set<string>();
+  // The page takes the notes, because a press may already be under way when the test looks.
+  const solved = await page.locator('.app').evaluateHandle((app) => {
+    const lessons = new Set<string | null>();
+    new MutationObserver(() => {
+      if (app.querySelector('.didit')?.textContent?.includes('That is one solution.'))
+        lessons.add(new URLSearchParams(location.search).get('lesson'));
+    }).observe(app, { subtree: true, childList: true, characterData: true });
+    return lessons;
+  });
   // Every press must move the lesson, or `click` fails.
   for (let i = 0; !(await page.getByRole('dialog').isVisible()); i++) {
-    const where = (await speaker.getByRole('banner').textContent()) ?? '';
-    if (await page.locator('.app').getByText('That is one solution.').isVisible()) {
-      solved.add(/Lesson (\d+)/.exec(where)?.[1] ?? '');
-    }
     // The last press closes the speaker's window, so it comes from the main one.
-    await click(page, i % 2 && !/step (\d+) of \1\b/.test(where) ? speaker : page);
+    const where = (await page.locator('.lhead').allTextContents()).join();
+    const isLast = !where || /Step (\d+) of \1(?!\d)/.test(where);
+    await click(page, i % 2 && !isLast ? speaker : page);
   }
-  expect([...solved].join('')).toBe('1234567');
+  expect(await solved.evaluate((lessons) => [...lessons].join(''))).toBe('1234567');
 });
 
 test('a reload under ?lesson= keeps the step and the task’s progress', async ({ page }) => {

@@ -12,7 +12,7 @@ const accountIn = (page: Page) => page.getByTestId('account');
 
 async function killCoordinator(page: Page, isPresented: boolean): Promise<Playground> {
   await animations(page, 'hold');
-  await page.goto('/?lesson=1&step=3&screen=2');
+  await page.goto('/?lesson=1&step=3&screen=3');
   const ring = new Playground(page);
   if (isPresented) await ring.button('Present').click();
   await page.getByRole('button', { name: /It forwards the write/ }).click();
@@ -76,7 +76,7 @@ test('the first minute says so if its account cannot be downloaded', async ({ pa
 
 test('a step is paused and continued by its button, and by Space', async ({ page }) => {
   await animations(page, 'hold');
-  await page.goto('/?lesson=3&step=1&screen=2');
+  await page.goto('/?lesson=3');
   const ring = new Playground(page);
   await page.getByRole('button', { name: /D delivers its copy/ }).click();
   await ring.button('Continue').click();

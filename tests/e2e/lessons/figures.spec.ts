@@ -58,6 +58,8 @@ test('in a lecture, the keyboard works the quorums, and the clicker goes on', as
   await expect(page.locator('.lesson')).toContainText('three numbers');
   await page.getByRole('button', { name: 'Present' }).click();
   await page.keyboard.press('PageDown');
+  await expect(page.locator('.lesson')).toContainText('Take W = 1');
+  await page.keyboard.press('PageDown');
   await button(page, /^Read from C/).press('Enter');
   await expect(finding(page)).toContainText('Stale read');
   for (const name of ['W', 'R']) await page.getByRole('slider', { name }).press('ArrowRight');

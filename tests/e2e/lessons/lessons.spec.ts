@@ -101,6 +101,7 @@ test('Play goes from screen to screen, stops at a question, and a reload changes
   await lesson.told('Does this rule survive growth?');
   await expect(transport.getByRole('button', { name: 'Pause' })).toBeVisible();
   await lesson.told('If only A stored');
+  await lesson.told('Must a write wait');
   await lesson.told(forwarding.question);
   await expect(transport.getByRole('button', { name: 'Play' })).toBeVisible();
   await transport.getByRole('button', { name: 'Play' }).click();
@@ -117,7 +118,7 @@ test('Play goes from screen to screen, stops at a question, and a reload changes
   await expect(moment).toHaveText(before);
   await lesson.nextButton.click();
   await lesson.read(HASHING.guide[2]?.after);
-  await lesson.told('Any node can coordinate a read.');
+  await lesson.told('a read is not forwarded.');
 });
 
 test('a task that is half done stays half done after a reload, and says when it is lost', async ({

@@ -50,13 +50,13 @@ test('the speaker’s window follows the wall, and steers it', async ({ page }) 
   await speaker.getByRole('textbox', { name: /Three/ }).fill('9');
   await speaker.getByRole('button', { name: '3 Three' }).click();
   await speaker.getByRole('button', { name: 'To the end' }).click();
-  await lesson.told('A and B have the eggs.');
+  await lesson.told('A and B have the eggs,');
   await expect(lesson.panel.getByRole('listitem').filter({ hasText: 'Two' })).toContainText('17');
 
   // The wall goes on by itself too, and the window follows.
   await page.bringToFront();
   await page.keyboard.press('ArrowRight');
-  await expect(now).toContainText('C’s disk still holds the old cart');
+  await expect(now).toContainText('Ann never notices the failure');
   await page.keyboard.press('b');
   await expect(speaker.getByRole('button', { name: 'Blank screen' })).toHaveAttribute(
     'aria-pressed',
