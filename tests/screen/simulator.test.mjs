@@ -167,3 +167,5 @@ test('a coordinator that has been healed has forgotten its request', () => visit
 
 test('a node that a removal has made a replica is not called a fallback node', () =>
   visit(611, {}));
+
+test('no holder is said not to suspect a node that has been removed', () => visit(138, {}));

@@ -4,6 +4,7 @@
  */
 
 import { ROUNDING_MS } from '../engine/actions';
+import { hasLeft } from '../engine/members';
 import type { Snapshot } from '../engine/protocol';
 import type { GossipRules, GossipTrace } from '../engine/types';
 import { CART } from '../state/content/scenarios';
@@ -48,7 +49,7 @@ export interface Passage {
 }
 
 /** Returns each node's latest outage, since the last kill that found all nodes up. */
-function outagesIn({ actions, now }: Snapshot): Kill[] {
+function outagesIn({ actions, now, ring }: Snapshot): Kill[] {
   const outages = new Map<string, Kill>();
   for (const { kind, nodes, from_ms, to_ms = Infinity } of actions) {
     if (kind !== 'kill' && kind !== 'erase') continue;
@@ -56,7 +57,10 @@ function outagesIn({ actions, now }: Snapshot): Kill[] {
     const outage = { from_ms, to_ms: to_ms <= now ? to_ms : undefined };
     for (const name of nodes) outages.set(name, { ...outage, name, hasLostDisk: kind === 'erase' });
   }
-  return [...outages.values()].filter(({ to_ms = now }) => now - to_ms < AHEAD_MS);
+  // The record drops the suspicions of a node once that has been removed.
+  return [...outages.values()].filter(
+    ({ name, to_ms = now }) => now - to_ms < AHEAD_MS && !hasLeft(ring, name),
+  );
 }
 
 /**
