@@ -1,6 +1,7 @@
 // A removed node that returns after the ring has collected its tombstones.
 
 import { beforeAll, expect, test } from 'vitest';
+import { report } from '../../www/server/cli/ring/health-report';
 import { bytesOf, DEFAULTS, direct } from './clients.mjs';
 import { askHealth } from './health.mjs';
 import { NO_LIMITS } from './limits.mjs';
@@ -11,6 +12,7 @@ import { firewall } from './zone-loss.mjs';
 beforeAll(loadModule);
 
 const KEYS = Array.from({ length: 40 }, (_, i) => `stored-${i}`);
+const OWN_KEYS = Array.from({ length: 200 }, (_, i) => `only-on-d-${i}`);
 const modes = { reap_after_ms: 10_000 };
 /** Long enough to replace a dead node, to collect tombstones, and to stop rejecting old versions. */
 const LONG_MS = 50_000;
@@ -207,28 +209,36 @@ async function strandHints(run) {
 const hasWarned = ({ lines }) => lines.some((line) => line.includes('--hand-over'));
 
 test.each([
-  [[], false],
-  [[20_000], false],
-  [[20_000, 20_000], true],
-])(
-  'a removed node that waits for a member, and is absent for %j ms, is late: %s',
-  (absences, isLate) =>
-    runCase(ring(4, { modes: { reap_after_ms: 30_000 } }), async (run) => {
-      const { world } = run;
-      const [, , c, d] = world.machines;
-      await strandHints(run);
-      for (const ms of absences) {
-        const bringBack = ABSENCES.suspended(run, d);
-        await world.scheduler.pass(ms);
-        bringBack();
-        await world.scheduler.pass(5_000);
-      }
-      await world.scheduler.pass(LONG_MS);
-      c.start();
-      await world.scheduler.pass(10_000);
-      expect([d.status().hints > 0, hasWarned(world)]).toEqual([isLate, isLate]);
-    }),
+  [0, false],
+  [LONG_MS, true],
+])('a node that was replaced, and waits %i ms for a member, is late: %s', (ms, isLate) =>
+  runCase(ring(4, { modes: { reap_after_ms: 30_000 } }), async (run) => {
+    const { world } = run;
+    const [, , c, d] = world.machines;
+    await strandHints(run);
+    await world.scheduler.pass(ms);
+    c.start();
+    await world.scheduler.pass(10_000);
+    expect([d.status().hints > 0, hasWarned(world)]).toEqual([isLate, isLate]);
+  }),
 );
+
+test('a replaced node stops ten seconds before the minute ends, for packets in flight', () =>
+  runCase(ring(4), async (run) => {
+    const { world } = run;
+    const d = world.machines[3];
+    await fillWithHints(run);
+    run.oracle.stop(d);
+    const removedAt = world.scheduler.now;
+    await force(world, d);
+    world.machines[2].start();
+    await world.scheduler.pass(25_000);
+    OBSTACLES['unreachable from it'](world);
+    d.start();
+    await world.scheduler.until(() => d.status()?.is_withholding, 60_000, 100);
+    expect((world.scheduler.now - removedAt) / 1000).toBeCloseTo(50, 0);
+    world.network.loss = null;
+  }));
 
 test('a removal that takes long, and is interrupted, does not make its node late', () =>
   runCase(ring(4, { modes }), async (run) => {
@@ -257,7 +267,6 @@ test('contact with a node that has been removed meanwhile does not keep a node i
     const reconnect = await firewall(world, (one, other) => isApart(one) !== isApart(other));
     await force(world, e);
     await deleteAndCollect(world);
-    expect(d.status().is_withholding).toBe(false);
     reconnect();
     await world.scheduler.pass(15_000);
     expect(await readable(world)).toEqual([]);
@@ -304,8 +313,8 @@ async function blockHandover({ world, oracle }, obstacle) {
   await scheduler.pass(500);
   const reconnect = await firewall(world, (...pair) => pair.includes(d));
   await scheduler.pass(12_000);
-  const put = (_, i) => direct(d)({ kind: 'put', key: `only-on-d-${i}`, value: 'v' });
-  await scheduler.settle(Promise.all(Array.from({ length: 200 }, put)));
+  const put = (key) => direct(d)({ kind: 'put', key, value: 'v' });
+  await scheduler.settle(Promise.all(OWN_KEYS.map(put)));
   oracle.stop(d);
   reconnect();
   await force(world, d);
@@ -315,26 +324,34 @@ async function blockHandover({ world, oracle }, obstacle) {
   return unblock;
 }
 
-// Operations states this limit, and the remedy, under "If a removed node returns".
-test.each(Object.keys(OBSTACLES).flatMap((it) => [true, false].map((is) => [it, is])))(
-  'a removed node that waits long for a replica that is %s revives keys unless it is restarted: %s',
-  (obstacle, isRestarted) =>
+test.each(Object.keys(OBSTACLES))(
+  'a removed node that waits long for a replica that is %s revives no key, and keeps its own writes',
+  (obstacle) =>
     runCase(ring(4, { modes, quorum: [3, 2, 1] }), async (run) => {
       const { world, oracle } = run;
-      const [a, , , d] = world.machines;
+      const [a, , c, d] = world.machines;
       const unblock = await blockHandover(run, obstacle);
       await deleteKeys(world);
       await world.scheduler.pass(LONG_MS);
       expect(KEYS.filter((key) => key in world.limits.stateOf(a).keys)).toEqual([]);
-      expect(d.status()).toMatchObject({ membership: 'leaving', is_withholding: false });
-      if (isRestarted) {
-        oracle.stop(d);
-        d.start();
-      }
       unblock();
       await world.scheduler.pass(30_000);
-      expect((await readable(world)).length > 0).toBe(!isRestarted);
-      expect(d.status().is_withholding).toBe(isRestarted);
+      expect(await readable(world)).toEqual([]);
+
+      const { keys, hints, is_withholding } = d.status();
+      expect([is_withholding, keys > 0]).toEqual([true, true]);
+      const amount = new RegExp(`withholds ${keys} keys and ${hints} hints?\\b.*--hand-over`);
+      const { value: health } = await world.scheduler.settle(askHealth(run, a));
+      expect(report({ ...health, ring: 'r' })).toMatch(amount);
+      expect(world.lines.filter((line) => amount.test(line))).toHaveLength(1);
+
+      oracle.stop(d);
+      d.start({ handsOver: true });
+      await world.scheduler.pass(30_000);
+      expect(d.status().membership).toBe('removed');
+      const isOnC = (key) => world.limits.replicasOf(a, key).includes(c.id);
+      const stored = world.limits.stateOf(c).keys;
+      expect(OWN_KEYS.filter((key) => key in stored)).toEqual(OWN_KEYS.filter(isOnC));
     }),
 );
 

@@ -144,16 +144,27 @@ export function namedKeys({ machines }) {
   return first.filter((key) => others.every((named) => named.includes(key)));
 }
 
-/** Returns the keys that a node still has to pass on: its hints, and all once it has left. */
+/** Returns the keys that a node still has to pass on: its hints, and others' once it has left. */
 export function heldForOthers({ limits, config }, machine) {
   const { keys, hints, is_member } = limits.stateOf(machine);
   const hinted = config.hinted_handoff === false ? [] : hints.map(({ key }) => key);
-  return [...hinted, ...(is_member ? [] : Object.keys(keys))];
+  const isAstray = (key) => !limits.replicasOf(machine, key).includes(machine.id);
+  return [...hinted, ...(is_member ? [] : Object.keys(keys).filter(isAstray))];
+}
+
+/** Whether a leaving node has one partition left, and knows of keys that it may wait for. */
+export function keepsLastPartition(status) {
+  const own = status?.members.find(({ name }) => name === status.node);
+  return own?.membership === 'leaving' && own.partitions === 1 && status.refused_keys.length > 0;
 }
 
 /** Returns the keys whose replicas store different values. */
-function divergentKeys({ limits }, members) {
-  const stores = new Map(members.map((one) => [one.id, limits.stateOf(one).keys]));
+function divergentKeys({ limits, machines }, members) {
+  // A leaving node may keep its last partition for a refused key.
+  const isReplica = (one) => members.includes(one) || keepsLastPartition(one.status());
+  const stores = new Map(
+    machines.filter(isReplica).map((one) => [one.id, limits.stateOf(one).keys]),
+  );
   const keys = new Set([...stores.values()].flatMap(Object.keys));
   const valuesOn = (id, key) =>
     (stores.get(id)?.[key] ?? []).map(({ value }) => JSON.stringify(value));

@@ -60,6 +60,7 @@ function discard({ world, oracle }, machine) {
 
 /** Does what only an operator can after disks are lost, or servers have gone. */
 export function attend({ world, oracle }) {
+  if (world.isUnattended) return;
   // The tab's link names a server that has moved or is gone.
   if (!world.mustServe && world.tab.supervisors.size > 0 && world.tab.via !== world.link.via) {
     oracle.stopTab();

@@ -95,32 +95,36 @@ test('a key is no longer named once nobody offers its refused version', () =>
   }));
 
 describe.each(['dotted', 'vector-clock'])('under %s', (versioning) => {
-  test.each([3, 4])('a node leaves a ring of %i, and keeps only what is refused', (size) =>
-    runCase(ring(size, [3, 1, 1], { modes: { versioning } }), async ({ world }) => {
-      const [replicas] = placesOf(world, 'photo');
-      const [stayer, , leaver] = replicas;
-      await fill(world, stayer, keys(200));
-      await send(
-        world,
-        replicas.map((one) => put(one, 'photo', one.name.repeat(600_000))),
-      );
-      // In the larger ring, the successor first takes another replica's version.
-      for (const { id } of size === 4 ? [leaver, replicas[1]] : [leaver]) {
-        await world.scheduler.settle(stayer.thread.run(() => stayer.host.operator.remove(id)));
-        await world.scheduler.pass(20_000);
-      }
-      const holder = size === 4 ? replicas[1] : leaver;
-      expect(stayer.status()).toMatchObject({ moving_partitions: 0, keys: 201 });
-      expect(holder.status()).toMatchObject({ membership: 'leaving', keys: 1 });
-      expect(named(holder)).toEqual(['photo']);
+  test.each([3, 4])(
+    'a node leaves a ring of %i, and keeps only its last partition and what is refused',
+    (size) =>
+      runCase(ring(size, [3, 1, 1], { modes: { versioning } }), async ({ world }) => {
+        const [replicas] = placesOf(world, 'photo');
+        const [stayer, , leaver] = replicas;
+        await fill(world, stayer, keys(200));
+        await send(
+          world,
+          replicas.map((one) => put(one, 'photo', one.name.repeat(600_000))),
+        );
+        // In the larger ring, the successor first takes another replica's version.
+        for (const { id } of size === 4 ? [leaver, replicas[1]] : [leaver]) {
+          await world.scheduler.settle(stayer.thread.run(() => stayer.host.operator.remove(id)));
+          await world.scheduler.pass(20_000);
+        }
+        const holder = size === 4 ? replicas[1] : leaver;
+        expect(stayer.status()).toMatchObject({ moving_partitions: 1, keys: 201 });
+        expect(holder.status().membership).toBe('leaving');
+        const isAstray = (key) => !placesOf(world, key)[0].includes(holder);
+        expect(Object.keys(world.limits.stateOf(holder).keys).filter(isAstray)).toEqual(['photo']);
+        expect(named(holder)).toEqual(['photo']);
 
-      const seen = [...(await merge(world, stayer, 'photo', 2))];
-      seen.push(...(await merge(world, stayer, 'photo', 2)));
-      expect(new Set(seen.map(([letter]) => letter))).toEqual(
-        new Set([...replicas.map(({ name }) => name), 'm']),
-      );
-      expect(holder.status()).toMatchObject({ membership: 'removed', keys: 0 });
-    }),
+        const seen = [...(await merge(world, stayer, 'photo', 2))];
+        seen.push(...(await merge(world, stayer, 'photo', 2)));
+        expect(new Set(seen.map(([letter]) => letter))).toEqual(
+          new Set([...replicas.map(({ name }) => name), 'm']),
+        );
+        expect(holder.status()).toMatchObject({ membership: 'removed', keys: 0 });
+      }),
   );
 });
 

@@ -1,9 +1,17 @@
 // Runs one case: founds its ring, takes its steps, ends all faults, and checks the recovery.
 
 import fc from 'fast-check';
+import { blockedHandover, checkBlockedHandover } from './blocked-handover.mjs';
 import { addItem, direct } from './clients.mjs';
 import { checkRecovery, keepAsking } from './health.mjs';
-import { checkReplicas, heldForOthers, limits, mergeNamedKeys, namedKeys } from './limits.mjs';
+import {
+  checkReplicas,
+  heldForOthers,
+  keepsLastPartition,
+  limits,
+  mergeNamedKeys,
+  namedKeys,
+} from './limits.mjs';
 import { Oracle } from './oracle.mjs';
 import { Passes } from './passes.mjs';
 import { attend, discardRemoved } from './procedures.mjs';
@@ -42,6 +50,7 @@ export const cases = fc.record(
     asksHealth: fc.constantFrom(true, true, false),
     traffic,
     zones,
+    blockedHandover,
   },
   { noNullPrototype: true },
 );
@@ -124,6 +133,7 @@ export async function runCase(given, script = async () => {}) {
     if (given.traffic) await checkSlowRecovery({ world, oracle }, members, converge);
     // Every drawn case has this field. The others save the time.
     if ('traffic' in given) await checkQuiet({ world, oracle });
+    if (given.blockedHandover) await checkBlockedHandover(run, given.blockedHandover, converge);
     if (given.zones) await checkVerdict(run, await converge(world), given.zones);
     await world.scheduler.pass(0);
     return { digest: oracle.digest(), counts: oracle.counts };
@@ -190,7 +200,7 @@ async function endFaults(world, oracle) {
       const { membership, members } = machine.status();
       if (membership === 'joining') return machine.runtime !== 'worker';
       const { partitions } = members.find(({ id }) => id === machine.id);
-      return membership !== 'member' && partitions === 0;
+      return membership !== 'member' && (partitions === 0 || keepsLastPartition(machine.status()));
     };
     const isWhole = (machine) =>
       reportOf(machine) ? !reportOf(machine).partition : isUnreached(machine);
@@ -209,6 +219,7 @@ function unrest(world) {
   if (stopped) return `${stopped.name} is not running`;
   const statuses = machines.map((machine) => machine.status());
   const members = statuses.filter(({ membership }) => membership === 'member');
+  const kept = statuses.filter(keepsLastPartition).length;
   const loads = ({ members: all }) =>
     all
       .flatMap((one) => (one.membership === 'member' ? `${one.name}:${one.partitions}` : []))
@@ -222,12 +233,13 @@ function unrest(world) {
     // A node never finishes leaving while it holds what it cannot hand off.
     if (membership === 'leaving' && keys === 0 && hints + keys < status.hints + status.keys)
       continue;
+    if (isStuck && keepsLastPartition(status)) continue;
     if (status.full_nodes.length > 0) return `${node} takes ${status.full_nodes} for full`;
     if (membership === 'joining' || membership === 'leaving') return `${node} is ${membership}`;
     if (hints > 0 || (membership === 'removed' && keys > 0)) return `${node} keeps data of others`;
     if (membership === 'removed') continue;
     if (loads(status) !== loads(members[0])) return `${node} has another view: ${loads(status)}`;
-    if (status.moving_partitions > 0) return `${node} waits for ${status.waiting_for}`;
+    if (status.moving_partitions > kept) return `${node} waits for ${status.waiting_for}`;
     if (status.is_refilling) return `${node} is refilling`;
     if (status.unheard.length > 0) return `${node} has not heard from ${status.unheard}`;
     const isDown = ({ is_up, name }) => !is_up || discarded.includes(name);

@@ -21,6 +21,9 @@ const JUDGED = [
   ...['loss of a zone', 'service without a zone', 'loss of a zone during transfers'],
   ...['pass of a replica', 'concurrent pass under the same tokens'],
   ...[true, false, 'misplaced node', 'relay'].map((verdict) => `verdict on zones: ${verdict}`),
+  ...['full', 'unreachable'].map(
+    (obstacle) => `handover withheld from a replica that is ${obstacle}`,
+  ),
   ...['large value', 'quiet ring', 'slow read: timeout'],
   ...['outage', 'lost disk', 'join'].map((fault) => `slow recovery: ${fault}`),
 ];

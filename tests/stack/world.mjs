@@ -43,6 +43,8 @@ export class World {
   page = null;
   /** While every request must succeed, the operator does not reload the tab. */
   mustServe = false;
+  /** While this is set, the operator does nothing. */
+  isUnattended = false;
   /** The results of the removals that were requested. */
   removals = [];
   /** The nodes whose partitions a forced removal said that it abandons. */

@@ -1,7 +1,7 @@
 /** How logs, commands and the page describe the partitions that a removal waits for or gives up. */
 
-import type { Abandoned, Stranded } from './generated/api.ts';
-import type { Runtime } from './observer/protocol.ts';
+import type { Abandoned, RingStatus, Stranded } from './generated/api.ts';
+import type { Runtime, Withheld } from './observer/protocol.ts';
 import { counted, listed } from './prose.ts';
 
 const partitionsOf = (count: number): string => counted(count, 'partition');
@@ -29,11 +29,20 @@ const WITHHOLDING_ADVICE: Record<Runtime, string> = {
   worker: 'To join again, open the ring’s link with &as= and a new name',
 };
 
-export const withholdingText = (runtime: Runtime): string =>
-  'it was removed so long ago that its data could bring deleted keys back. It keeps its hints, ' +
-  `and the partitions that other members are responsible for. Keep its journal in case keys are missing. ${WITHHOLDING_ADVICE[runtime]}`;
+export const withheldBy = ({ node, keys, hints }: RingStatus): Withheld => ({
+  name: node,
+  keys,
+  hints,
+});
 
-/** The same for the commands, which do not know where the node runs. */
-export const withholdingLine = (name: string): string =>
-  `${name} was removed, and keeps data that could bring deleted keys back. Stop it, or use ` +
-  `--hand-over (HAND_OVER on Cloudflare) ${AT_RISK}.`;
+const amountOf = ({ keys, hints }: Withheld): string =>
+  `${counted(keys, 'key')} and ${counted(hints, 'hint')}`;
+
+export const withholdingText = (runtime: Runtime, withheld: Withheld): string =>
+  'it was removed so long ago that its data could bring deleted keys back. ' +
+  `It withholds ${amountOf(withheld)}. Keep its journal in case keys are missing. ${WITHHOLDING_ADVICE[runtime]}`;
+
+/** The same for the commands, which do not know where the node runs. Old nodes give no amount. */
+export const withholdingLine = (name: string, withheld?: Withheld): string =>
+  `${name} was removed, and withholds ${withheld ? amountOf(withheld) : 'data'} that could bring ` +
+  `deleted keys back. Stop it, or use --hand-over (HAND_OVER on Cloudflare) ${AT_RISK}.`;

@@ -70,8 +70,8 @@ impl Host {
             && self.view().membership().sole_founder().is_some()
     }
 
-    /// Returns whether the node keeps data that could bring deleted keys back, because it has been
-    /// absent for longer than `reap_after` since its removal. It has then handed over the
+    /// Returns whether the node keeps data that could bring deleted keys back, because it was
+    /// removed, and has been no replica for nearly `reap_after`. It has then handed over the
     /// partitions whose replicas have all left, and can be stopped.
     pub fn is_withholding(&self) -> bool {
         self.node.is_withholding()

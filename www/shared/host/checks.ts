@@ -2,6 +2,7 @@
 
 import type { RingCheck } from '../generated/api.ts';
 import { runCheck, type SendProbe } from '../observer/health-check.ts';
+import type { Withheld } from '../observer/protocol.ts';
 import type { Peer } from '../peer.ts';
 
 export interface ChecksHost {
@@ -33,18 +34,18 @@ export class Checks {
   }
 
   /** Checks the whole ring. Rejects if this node cannot do that. */
-  async run(): Promise<RingCheck> {
+  async run(): Promise<RingCheck & { withheld: Withheld[] }> {
     const { call, sendProbe, unavailable } = this.#host;
     if (this.#running >= CHECKS_MAX) throw unavailable('the node is running too many checks');
     for (let attempt = 1; ; attempt++) {
       const check = call((peer) => peer.newCheck());
       this.#running += 1;
       try {
-        await runCheck(check, sendProbe);
+        const withheld = await runCheck(check, sendProbe);
         const result = check.result();
         if (result.members === 0) throw unavailable(result.problem ?? '');
         const isFinal = result.status !== 'unknown' || !check.hasChanged();
-        if (isFinal || attempt === ATTEMPTS_MAX) return result;
+        if (isFinal || attempt === ATTEMPTS_MAX) return { ...result, withheld };
       } finally {
         this.#running -= 1;
         check.free();

@@ -10,7 +10,7 @@ import { withZoneAdvice } from '../links/rejection.ts';
 import { Agent, type AgentOptions } from '../observer/agent.ts';
 import { type FaultState, Faults, type FaultTarget } from '../observer/faults.ts';
 import type { Dial, Peer, PeerClass, Reply, RequestOptions } from '../peer.ts';
-import { withholdingText } from '../removal-text.ts';
+import { withheldBy, withholdingText } from '../removal-text.ts';
 import { isTrap } from '../trap.ts';
 import { type NodeZones, zonesOfNodes } from '../zones.ts';
 import { Driver, type JournalWriter } from './driver.ts';
@@ -383,6 +383,7 @@ export class PeerHost {
     const { membership, keys, hints } = peer.status();
     const mayRejoin = !peer.isMember() && keys + hints === 0 && this.#options.rejoins === true;
     this.#isJoining = membership === 'joining' || mayRejoin;
+    let wasWithholding = false;
     let wasMember = peer.isMember();
     // A page shows a worker's log as warnings, and draws its suspicions anyway.
     const outages = this.#options.runtime === 'worker' ? null : new OutageLog(log);
@@ -407,8 +408,10 @@ export class PeerHost {
         this.#refusals.update(peer);
         outages?.update(peer);
         this.#tellOnce(peer.zoneError());
-        if (!isMember && peer.isWithholding())
-          this.#tellOnce(withholdingText(this.#options.runtime));
+        const isWithholding = !isMember && peer.isWithholding();
+        if (isWithholding && !wasWithholding)
+          this.#tellOnce(withholdingText(this.#options.runtime, withheldBy(peer.status())));
+        wasWithholding = isWithholding;
       },
       stallMs,
       onStall: () => {

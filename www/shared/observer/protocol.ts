@@ -78,10 +78,23 @@ export interface NodeLocation extends Required<Pick<Report, 'links' | 'sockets'>
   zone: string;
 }
 
+/** How much a removed node keeps, because that could bring deleted keys back. */
+export interface Withheld {
+  name: string;
+  keys: number;
+  hints: number;
+}
+
 /** A node's response to a probe of a health check, or why it has none. */
 export type ProbeResult =
   | { response: string; isPartitioned: boolean; damage?: JournalDamage; location?: NodeLocation }
-  | { problem: string; isDiskLost: boolean; isIncompatible?: boolean; isWithholding?: boolean };
+  | {
+      problem: string;
+      isDiskLost: boolean;
+      isIncompatible?: boolean;
+      isWithholding?: boolean;
+      withheld?: Withheld;
+    };
 
 export interface Commands {
   report: { in: ReportQuery; out: Report };

@@ -4,6 +4,24 @@ import { main } from './ring-remove.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 
+const refused = { key: 'photo', path: 'photo', nodes: ['A'] };
+
+test.each([
+  ['a refused key', { refused_keys: [refused] }, true, /N may hold the only copy.*"photo"/s],
+  ['a member that is down', {}, false, /1 partition left.*waiting for C, which is down/],
+])('a node that keeps its last partition for %s ends the wait', async (_, more, is_up, error) => {
+  const members = [
+    { name: 'C', membership: 'member', is_up },
+    { name: 'N', membership: 'leaving', is_up: true, partitions: 1 },
+  ];
+  const request = async () => ({ ring: 'r', n: 3, members, waiting_for: ['A'], ...more });
+  vi.spyOn(RingClient, 'connect').mockResolvedValue({ request } as unknown as RingClient);
+  vi.spyOn(console, 'error').mockReturnValue();
+  let now = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => (now += 20_000));
+  await expect(main(['N'])).rejects.toThrow(error);
+});
+
 test.each([
   ['suspected', false, /^N was down.*only in its folder/],
   ['not suspected yet', true, /^If N is running.*keep its folder/],

@@ -9,7 +9,7 @@ import { BadFlag, parseFlags } from '../flags.ts';
 import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
 import { count, Progress } from '../ring/progress.ts';
 import { refusedKeyLines } from '../ring/refused-keys.ts';
-import { waitingForDown } from '../ring/waiting.ts';
+import { isAtLastPartition, waitingForDown } from '../ring/waiting.ts';
 import { growthWarnings } from '../ring/zones.ts';
 
 export const usage = (invocation: string): string => `Usage: ${invocation} NODE [OPTIONS]
@@ -33,6 +33,8 @@ const STALLED_MS = 120_000;
 const BLOCKED_MS = 30_000;
 /** A forced removal of a node that is down is repeated when nothing has moved for this long. */
 const FORCE_AGAIN_MS = 5_000;
+/** The command stops waiting when a node has kept its last partition this long beside refused keys. */
+const REFUSED_MS = 5_000;
 
 export async function main(args: string[]): Promise<void> {
   const { values, positionals } = parseFlags({ args, options: OPTIONS, allowPositionals: true });
@@ -62,7 +64,7 @@ export async function main(args: string[]): Promise<void> {
   const { status, wasDown = wasDownBefore } = await done.finally(() => progress.clear());
   const refused = refusedKeyLines(status);
   if (refused.length > 0 && !wasDown) {
-    const outcome = `the partitions of ${name} have moved, but it may hold the only copy of a version`;
+    const outcome = `${name} may hold the only copy of a version`;
     const advice = `Keep ${name} running until it logs that it can be stopped.`;
     throw new Mistake([`${outcome} that the replicas refuse.`, ...refused, advice].join('\n'));
   }
@@ -81,7 +83,10 @@ export async function main(args: string[]): Promise<void> {
   console.error(wasDown ? afterDown : otherwise);
 }
 
-/** Waits until the node has no partitions. `force` gives up those that cannot move. */
+/**
+ * Waits until the node has no partitions, or keeps one until refused keys are merged. `force` gives
+ * up those that cannot move.
+ */
 async function follow(
   client: RingClient,
   name: string,
@@ -98,9 +103,12 @@ async function follow(
     wasDown = !is_up;
     if (partitions < fewest) [fewest, movedAt] = [partitions, performance.now()];
     const waiting = waitingForDown(status);
+    const isAtLast = member !== undefined && isAtLastPartition(member);
+    const needsMerge = isAtLast && !waiting && refusedKeyLines(status).length > 0;
+    if (needsMerge && performance.now() - movedAt > REFUSED_MS) return { status, wasDown };
     if (performance.now() - movedAt > (waiting ? BLOCKED_MS : STALLED_MS)) {
       const left = `with ${count(partitions, 'partition')} left`;
-      const cause = waiting ?? otherCause(name, status, wasDown);
+      const cause = waiting ?? otherCause(name, status, wasDown, isAtLast);
       throw new Mistake(
         `the removal of ${name} has stalled ${left}, and resumes by itself. It is ${cause}`,
       );
@@ -115,11 +123,13 @@ async function follow(
   }
 }
 
-function otherCause(name: string, status: Status, isDown: boolean): string {
+function otherCause(name: string, status: Status, isDown: boolean, isAtLast: boolean): string {
   const { waiting_for, full_nodes = [] } = status;
   const receivers = `waiting for ${waiting_for.join(' and ') || name}`;
   const full = full_nodes.filter((one) => waiting_for.includes(one));
   if (full.length > 0) return `${receivers}: ${fullText(full, status.full_causes)}`;
+  if (isAtLast && full_nodes.length > 0)
+    return `waiting to deliver its hints: ${fullText(full_nodes, status.full_causes)}`;
   const check = `${receivers}: check the free space and the logs there`;
   if (!isDown) return `${check}, and that ${name} is not refilling`;
   const advice = `only ${name} has the data: restart it, or use --force`;

@@ -4,7 +4,7 @@ import type { MemberStatus } from '../../../shared/generated/api.ts';
 import type { Status } from '../../../shared/host/operator.ts';
 import { listed } from '../../../shared/prose.ts';
 import { fullLine } from '../../../shared/refusal-text.ts';
-import { withholdingLine } from '../../../shared/removal-text.ts';
+import { withheldBy, withholdingLine } from '../../../shared/removal-text.ts';
 import { parseFlags } from '../flags.ts';
 import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
 import { damageLine } from '../ring/damage.ts';
@@ -62,7 +62,7 @@ function report(status: Status): string {
   if (status.is_refilling) lines.push(`${node} is refilling its storage from the other replicas.`);
   if (full_nodes.length > 0) lines.push(fullLine(full_nodes, status.full_causes));
   lines.push(...refusedKeyLines(status));
-  if (status.is_withholding) lines.push(withholdingLine(node));
+  if (status.is_withholding) lines.push(withholdingLine(node, withheldBy(status)));
   if (problem) lines.push(`${node} cannot serve: ${problem}.`);
   return lines.join('\n');
 }

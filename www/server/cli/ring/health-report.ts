@@ -1,6 +1,7 @@
 /** Puts the result of a health check into words, for `ring health`. */
 
 import type { FullNode, NodeCheck, RingCheck } from '../../../shared/generated/api.ts';
+import type { Withheld } from '../../../shared/observer/protocol.ts';
 import { listed } from '../../../shared/prose.ts';
 import { fullLine } from '../../../shared/refusal-text.ts';
 import { withholdingLine } from '../../../shared/removal-text.ts';
@@ -9,7 +10,7 @@ import { count } from './progress.ts';
 import { table } from './table.ts';
 import { withZones, zoneLossLines, zoneWarnings } from './zones.ts';
 
-export type Health = RingCheck & { ring: string; full_causes?: FullNode[] };
+export type Health = RingCheck & { ring: string; full_causes?: FullNode[]; withheld?: Withheld[] };
 
 const figure = (number: number): string => number.toLocaleString('en');
 const some = (parts: (string | false | null)[]): string[] => parts.flatMap((part) => part || []);
@@ -70,7 +71,12 @@ function remarks(health: Health): string[] {
     stuck(need_handoff, 'Hinted handoff'),
     stuck(need_anti_entropy, 'Anti-entropy'),
     moving > 0 && `Rebalancing: ${count(moving, 'partition')} still to move.`,
-    ...withholding.map(withholdingLine),
+    ...withholding.map((name) =>
+      withholdingLine(
+        name,
+        health.withheld?.find((one) => one.name === name),
+      ),
+    ),
     ...(zones.length > 0 ? zoneLossLines(health) : []),
     ...zoneWarnings(zones),
     status === 'healthy' && 'A write that was lost from all its replicas cannot be detected.',

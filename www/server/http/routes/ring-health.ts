@@ -53,6 +53,7 @@ const content = asJson(
     survives_zone_loss: { type: ['boolean', 'null'] },
     zone_loss: { ...ZONE_LOSS, type: ['object', 'null'] },
     withholding: NAMES,
+    withheld: { type: 'array', items: object({ name: 'string', ...integers('keys', 'hints') }) },
     full_causes: FULL_CAUSES,
   }),
 );
