@@ -94,7 +94,7 @@ test('engines are selected by name or by the flags of wasm-pack, which gets the 
 /** This wasm-pack has one test, which needs the relay and is marked as ignored. */
 const MOCKS = {
   cargo: `echo '{"target_directory": "target"}'`,
-  'wasm-pack': `test -s target/test-relay.txt || exit 1
+  'wasm-pack': `test -s .test-relay.txt || exit 1
     case "$*" in
       *" -- --include-ignored hints") echo '${summary(1)}' ;;
       *) echo '${summary(0, 0, 1)}' ;;

@@ -3,14 +3,16 @@
 // message to all other connections with the same path.
 
 import { once } from 'node:events';
-import { mkdirSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
-import { dirname } from 'node:path';
 import { withLock } from './lock.mjs';
 import { inRoot } from './paths.mjs';
 
-/** The tests fetch this file from their runner's server, to learn the relay's URL. */
-const URL_FILE = inRoot('target/test-relay.txt');
+/**
+ * The tests fetch this file from their runner's server, to learn the relay's URL. It is not in
+ * `target`, which may be a symbolic link: the server serves nothing outside the crate's folder.
+ */
+const URL_FILE = inRoot('.test-relay.txt');
 /** A connection with more unsent bytes than this misses messages. */
 const UNSENT_BYTES_MAX = 4 << 20;
 
@@ -51,7 +53,6 @@ export function withRelay(work) {
   return withLock('test-relay', async () => {
     const relay = await startRelay();
     try {
-      mkdirSync(dirname(URL_FILE), { recursive: true });
       writeFileSync(URL_FILE, relay.url);
       return await work();
     } finally {

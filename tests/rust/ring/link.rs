@@ -13,7 +13,7 @@ use crate::node::{SECRET, or_panic};
 
 /// `tools/lib/test-relay.mjs` writes the relay's URL to this file, and the test runner serves the
 /// crate's folder. A URL that was compiled in would rebuild the tests for each run.
-const RELAY_URL_FILE: &str = "/target/test-relay.txt";
+const RELAY_URL_FILE: &str = "/.test-relay.txt";
 const CONNECT_MS_MAX: f64 = 20_000.0;
 
 #[derive(Clone, Copy)]
