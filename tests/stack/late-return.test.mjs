@@ -372,3 +372,28 @@ test.each(Object.keys(OBSTACLES))(
       expect([await readable(world), d.status().membership]).toEqual([[], 'removed']);
     }),
 );
+
+test('a machine that was removed, and replaced under a new name, revives no key when it boots', () =>
+  runCase(ring(3, { modes }), async (run) => {
+    const { world, oracle } = run;
+    const [a, , old] = world.machines;
+    await fill(world);
+    await world.scheduler.pass(500);
+    oracle.stop(old);
+    await world.scheduler.pass(12_000);
+    await world.scheduler.settle(a.thread.run(() => a.host.operator.remove(old.id, false)));
+    await world.scheduler.settle(world.addServer({ runtime: 'process', seeds: ['A'] }));
+    const successor = world.machine('D');
+    await deleteAndCollect(world);
+
+    // Under one name, the old machine would take the place of its restarting successor.
+    oracle.stop(successor);
+    old.start();
+    await world.scheduler.pass(15_000);
+    successor.start();
+    await world.scheduler.pass(30_000);
+    expect(await readable(world)).toEqual([]);
+    expect(old.status()).toMatchObject({ keys: KEYS.length, is_withholding: true });
+    const { value: health } = await world.scheduler.settle(askHealth(run, successor));
+    expect(health).toMatchObject({ status: 'healthy', members: 3, withholding: ['C'] });
+  }));
