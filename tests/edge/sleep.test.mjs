@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { once } from 'node:events';
+import { cpSync } from 'node:fs';
 import { before, test } from 'node:test';
 import { WebSocket } from 'ws';
 import { bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
@@ -233,4 +234,46 @@ test('reads store no new deadline while most of its time is left', async (t) => 
   const initial = await deadlines();
   for (let i = 0; i < 20; i++) assert.equal((await edge.client.get('k')).text, 'v');
   assert.deepEqual(await deadlines(), initial);
+});
+
+/**
+ * Stores some keys in a ring, and returns a function that deploys it again, asleep.
+ * @param {TestContext} t
+ * @param {string} NODES
+ * @param {string[]} keys
+ */
+async function storedRing(t, NODES, keys) {
+  const data = folder(t);
+  const first = await deploy(t, { NODES, AWAKE_MS: '3000' }, data);
+  await first.client.whole(NODES.split(',').length);
+  for (const key of keys) assert.equal((await first.client.put(key, key)).status, 204);
+  await first.asleep();
+  await first.stop();
+  /** @param {number[]} starts How long each object takes to start. */
+  return (starts) => {
+    const copy = folder(t);
+    cpSync(data, copy, { recursive: true });
+    return deploy(t, { NODES, COLD_START_MS: starts.join() }, copy);
+  };
+}
+
+test('the first get and the first put succeed although the objects start slowly', async (t) => {
+  const wake = await storedRing(t, 'A,B,C', ['k']);
+  for (const ms of [600, 1_500, 3_000]) {
+    const [one, other] = [await wake([ms, ms, ms]), await wake([ms, ms, ms])];
+    const [get, put] = await Promise.all([one.client.get('k'), other.client.put('new', 'v')]);
+    assert.deepEqual([ms, get.text, put.status], [ms, 'k', 204]);
+    await Promise.all([one.stop(), other.stop()]);
+  }
+});
+
+test('fallback nodes that start first do not make the first get miss its key', async (t) => {
+  const keys = Array.from({ length: 40 }, (_, i) => `key-${i}`);
+  const wake = await storedRing(t, 'A,B,C,D,E,F,G,H', keys);
+  const { client } = await wake([0, 0, 0, 2_500, 3_000, 3_500, 4_000, 4_500]);
+  const gets = await Promise.all(keys.map((key) => client.get(key)));
+  assert.deepEqual(
+    gets.map(({ text }) => text),
+    keys,
+  );
 });

@@ -136,6 +136,8 @@ export interface Peer {
   isWithholding(): boolean;
   /** Makes a removed node hand over all its data, however late it has returned. */
   handOverAll(): void;
+  /** Returns the ids of a key's replicas. */
+  replicasOf(key: Uint8Array): ArrayLike<number>;
   /** Makes a founder admit no node for so long, unless a member of an existing ring contacts it. */
   deferJoins(ms: number): void;
   /** Returns why not even `leave` can remove this member. */

@@ -258,6 +258,11 @@ export class PeerHost {
     return pairs.length > 0 ? new Map(pairs) : this.#formerZones;
   }
 
+  /** Returns the ids of a key's replicas. */
+  replicasOf(key: Uint8Array): number[] {
+    return Array.from(this.#living().replicasOf(key));
+  }
+
   /** Asks a connected node to add this one to its ring. */
   join(seed: number): void {
     this.#driver?.join(seed);

@@ -39,14 +39,13 @@ import {
   zones,
 } from './env.ts';
 import { firstFinding, PING_PATH, toFirstWorking } from './failover.ts';
+import { Gathering } from './gathering.ts';
 import { Handshakes } from './handshake.ts';
 import { JournalTable } from './journal.ts';
 import { ownModule } from './peer-module.ts';
 import { SleepSchedule } from './sleep.ts';
 import { dial, Socket } from './sockets.ts';
 
-/** A request that wakes the ring waits so long for the others. */
-const GATHER_MS = 1_000;
 /** The storage key that lets a removed node pass requests on without waking. */
 const HAS_LEFT = 'has-left';
 /** The storage key of the injected faults, which outlast sleep and eviction. */
@@ -69,6 +68,7 @@ export class NodeObject extends DurableObject<Env> {
   #host: PeerHost | null = null;
   /** The host with a grace period, if it started on empty storage. */
   #graced: RingNode | null = null;
+  #gathering: Gathering | null = null;
   #starting: Promise<PeerHost> | null = null;
   #startedAt = 0;
   /** Whether the last start failed. The siblings cause further attempts. */
@@ -181,8 +181,8 @@ export class NodeObject extends DurableObject<Env> {
   /** Wakes the whole ring and returns this node. */
   async #wake(): Promise<RingNode> {
     const host = await this.#startForClient();
-    await this.#gathered(host);
-    return this.#graced ?? host;
+    const node = this.#graced ?? host;
+    return this.#gathering?.gather(node) ?? node;
   }
 
   async #startForClient(): Promise<PeerHost> {
@@ -291,6 +291,8 @@ export class NodeObject extends DurableObject<Env> {
     const isUncontacted = ({ members }: RingStatus) =>
       members.every((member) => nodes(env).includes(member.name));
     this.#graced = isNew ? withGracePeriod(host, isUncontacted, graceMs(env)) : null;
+    const ping = (sibling: string) => objectOf(env, sibling).fetch(`http://node${PING_PATH}`);
+    this.#gathering = new Gathering(host, this.#siblings, ping);
     this.#startedAt = Date.now();
     this.#schedule.onStarted();
     return host;
@@ -343,15 +345,6 @@ export class NodeObject extends DurableObject<Env> {
     return (await firstFinding(responses, isMember)) ?? false;
   }
 
-  /** Waits, for a while after the start only, until the siblings are there. */
-  async #gathered(host: PeerHost): Promise<void> {
-    const isHere = () =>
-      host.isMember() &&
-      host.links.nodes().length >= this.#siblings.length &&
-      !host.operator.status().unheard.some((name) => this.#siblings.includes(name));
-    while (Date.now() < this.#startedAt + GATHER_MS && !isHere()) await sleep(20);
-  }
-
   #stop(): void {
     const { ctx } = this;
     const host = this.#host;
@@ -359,13 +352,10 @@ export class NodeObject extends DurableObject<Env> {
     if (host?.hasLeft()) ctx.storage.kv.put(HAS_LEFT, true);
     this.#host = null;
     this.#graced = null;
+    this.#gathering = null;
     this.#starting = null;
     this.#beganOutside = false;
     this.#clients = [];
     if (host) ctx.waitUntil(host.stop());
   }
-}
-
-function sleep(ms: number): Promise<void> {
-  return new Promise((resolve) => setTimeout(resolve, ms));
 }

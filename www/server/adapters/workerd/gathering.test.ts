@@ -1,0 +1,53 @@
+import { afterEach, beforeEach, expect, test, vi } from 'vitest';
+import type { PeerHost } from '../../../shared/host/peerhost.ts';
+import type { RingNode } from '../../http/service.ts';
+import { Gathering } from './gathering.ts';
+
+const NAMES = [...'ABCDEF'];
+/** A is the woken node, and these are the replicas of every key. */
+const REPLICAS = [3, 4, 5];
+
+beforeEach(() => void vi.useFakeTimers({ now: 0 }));
+afterEach(() => void vi.useRealTimers());
+
+/**
+ * Returns when a get at A begins, on a virtual clock. `starts` has the times at which objects run,
+ * by default 0. The `killed` run, but never connect.
+ */
+async function beginOfGet(starts: Record<string, number>, { killed = '', r = 0, timeoutMs = 0 }) {
+  const isHere = (name: string) => Date.now() >= (starts[name] ?? 0) && !killed.includes(name);
+  const status = () => ({
+    r: 2,
+    problem: null,
+    members: NAMES.map((name, id) => ({ id, name, is_up: true })),
+    unheard: NAMES.filter((name) => !isHere(name)),
+  });
+  let begunAt: number | undefined;
+  const host = {
+    isMember: () => true,
+    replicasOf: () => REPLICAS,
+    links: { nodes: () => NAMES.slice(1).filter(isHere) },
+    operator: { status },
+    view() {},
+    get: () => (begunAt = Date.now()),
+  } as unknown as PeerHost & RingNode;
+  const ping = (name: string) =>
+    new Promise((resolve) => setTimeout(resolve, Math.max(0, (starts[name] ?? 0) - Date.now())));
+  const gathered = new Gathering(host, NAMES.slice(1), ping).gather(host);
+  void gathered.then((node) => node.get(new Uint8Array(), { context: '', r, w: 0, timeoutMs }));
+  await vi.advanceTimersByTimeAsync(10_000);
+  return begunAt;
+}
+
+test.each([
+  ['all start at once', {}, {}, 0],
+  ['all start quickly', { D: 300, E: 600 }, {}, 600],
+  ['only other nodes are slow', { B: 4_000, C: 4_000, F: 4_000 }, {}, 1_000],
+  ['only fallback nodes are quick', { D: 1_500, E: 3_000, F: 4_000 }, {}, 3_000],
+  ['the client asks for all replicas', { D: 1_500, E: 3_000, F: 4_000 }, { r: 3 }, 4_000],
+  ['the client waits only briefly', { D: 4_000, E: 4_000 }, { timeoutMs: 500 }, 1_500],
+  ['the replicas do not start', { D: 9_000, E: 9_000 }, {}, 6_000],
+  ['the replicas are killed', {}, { killed: 'DE' }, 1_000],
+])('if %s, the first get waits for as long as that helps', async (_, starts, options, ms) => {
+  expect(await beginOfGet(starts, options)).toBe(ms);
+});
