@@ -8,16 +8,19 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { inRoot, root } from '../../tools/lib/paths.mjs';
 import { apiTests } from './api.mjs';
+import { edgeTests } from './edge.mjs';
 import { gradescopeTests } from './gradescope.mjs';
 import { interfaceTests } from './interfaces/index.mjs';
 import { labTests } from './lab.mjs';
 import { progressTests } from './progress.mjs';
 import { ENV, installed, place, playsTheStory, run } from './support.mjs';
 
+const { version } = JSON.parse(readFileSync(inRoot('package.json'), 'utf8'));
+const PACKED = join(place, `dynamo-playground-${version}.tgz`);
+
 test('the packed file plays, refuses, serves the page and is small', async (t) => {
   run('npm', ['pack', '--pack-destination', place], root);
-  const { version } = JSON.parse(readFileSync(inRoot('package.json'), 'utf8'));
-  const folder = installed('file', join(place, `dynamo-playground-${version}.tgz`));
+  const folder = installed('file', PACKED);
   playsTheStory(folder);
 
   const play = (input, ...args) =>
@@ -77,6 +80,7 @@ const TOO_LARGE = inRoot('tests/fixtures/limits/too-large.json');
 labTests(PROGRAM, place);
 progressTests(PROGRAM, place);
 gradescopeTests(place, run);
+edgeTests(PACKED);
 
 test('run accepts $schema, and exits 2 with advice above its memory limit', () => {
   const limited = (file, mib, input) =>

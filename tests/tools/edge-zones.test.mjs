@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { chooseZones, storedZones } from '../../tools/lib/edge-zones.mjs';
 import { inRoot } from '../../tools/lib/paths.mjs';
+import { chooseZones, storedZones } from '../../www/server/cli/edge/zones.mjs';
 
 const chosen = (count, stored, wanted) =>
   chooseZones({ count, stored: stored && [...stored], wanted }).join('');

@@ -1,5 +1,6 @@
 export function bundleLan(): Promise<string>;
 export function bundleCommand(): Promise<string>;
+export function bundleEdge(): Promise<string>;
 export function bundleWorker(entry?: string, name?: string): Promise<string>;
 export function startWorkerd(options: {
   script: string;

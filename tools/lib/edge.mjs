@@ -4,6 +4,7 @@ import { copyFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from
 import { rm } from 'node:fs/promises';
 import { basename } from 'node:path';
 import { renameWithRetriesSync } from '../../www/server/adapters/node/rename.mjs';
+import { startWorkerd as start } from '../../www/server/cli/edge/workerd.mjs';
 import { fingerprint } from './files.mjs';
 import { inRoot, modules, root, wasmFile } from './paths.mjs';
 
@@ -13,8 +14,6 @@ const INPUTS = ['www', 'package.json', 'package-lock.json', 'tools/lib/edge.mjs'
 const IN_ONE_FILE = { noExternal: ['hono', '@hono/node-server', 'zod'] };
 /** Nobody plays hostile runs at the edge. */
 const WASM = modules.filter(({ feature }) => feature !== 'swarm').map(wasmFile);
-/** When this changes, so does what workerd does. The same date stands in `wrangler.toml`. */
-const COMPATIBILITY_DATE = '2026-04-01';
 
 /** The program of `npm run node`. Returns its path. */
 export function bundleNode() {
@@ -23,7 +22,7 @@ export function bundleNode() {
 
 /** The package's command, for `npm run ring`. Returns its path. */
 export function bundleCommand() {
-  return bundle('www/server/cli/commands/main.ts', 'command', { external: ['ws'] });
+  return bundle('www/server/cli/commands/main.ts', 'command', { external: ['ws', 'miniflare'] });
 }
 
 /** What `npm start -- --lan` serves with. Gives its path. */
@@ -31,9 +30,9 @@ export function bundleLan() {
   return bundle('www/server/cli/lan.ts', 'lan', { external: ['ws'] });
 }
 
-/** Returns the path of the module that guards the folder of `npm run edge`. */
-export function bundleEdgeGuards() {
-  return bundle('www/server/cli/edge-guards.ts', 'edge-guards', {});
+/** Returns the path of the module that `npm run edge` shares with the package's command. */
+export function bundleEdge() {
+  return bundle('www/server/cli/edge/serve.ts', 'edge', { external: ['miniflare'] });
 }
 
 /** A worker for workerd, which wants modules as files of their own. Gives its path. */
@@ -90,35 +89,8 @@ async function compile(entry, name, outDir, { external, ssr = IN_ONE_FILE, plugi
   });
 }
 
-/**
- * The worker on workerd, as `wrangler.toml` describes it. `folder` keeps what the objects store;
- * `script` is what `bundleWorker` wrote; `site` is the folder of the page to serve, if any. Gives
- * the runtime and the address that it serves.
- */
-export async function startWorkerd({ script, port = 0, folder, bindings, site }) {
-  const { Miniflare } = await import('miniflare');
-  const runtime = new Miniflare({
-    host: '127.0.0.1',
-    port,
-    // By default, Miniflare downloads sample request metadata from Cloudflare.
-    cf: false,
-    modulesRoot: root,
-    modules: [
-      { type: 'ESModule', path: inRoot('worker.mjs'), contents: readFileSync(script) },
-      ...WASM.map((file) => {
-        return { type: 'CompiledWasm', path: inRoot(basename(file)), contents: readFileSync(file) };
-      }),
-    ],
-    compatibilityDate: COMPATIBILITY_DATE,
-    durableObjects: {
-      WORLD: { className: 'WorldObject', useSQLite: true },
-      NODE: { className: 'NodeObject', useSQLite: true },
-      ROOMS: { className: 'RoomsObject', useSQLite: true },
-    },
-    durableObjectsPersist: folder,
-    bindings,
-    ...(site && { assets: { directory: site, routerConfig: { has_user_worker: true } } }),
-  });
-  const url = await runtime.ready;
-  return { runtime, url: url.origin };
+/** Starts a worker that `bundleWorker` has written, with the modules of this clone. */
+export function startWorkerd(options) {
+  const readModule = (name) => readFileSync(inRoot(`www/pkg/${name}_bg.wasm`));
+  return start({ ...options, readModule });
 }

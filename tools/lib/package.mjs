@@ -1,8 +1,9 @@
 // @ts-check
 // Builds lib/: the package's command, its headless API and their types.
 
-import { readdirSync } from 'node:fs';
+import { copyFileSync, readdirSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
+import { bundleWorker } from './edge.mjs';
 import { inRoot, root } from './paths.mjs';
 import { tool } from './process.mjs';
 import { Trouble } from './trouble.mjs';
@@ -15,6 +16,7 @@ export async function buildCommand() {
   await rm(FOLDER, { recursive: true, force: true });
   await bundle('command', 'www/server/cli/commands/main.ts', { minify: true });
   await bundle('lab-worker', 'www/server/cli/lab/worker.ts', { minify: true });
+  copyFileSync(await bundleWorker(), `${FOLDER}/edge-worker.mjs`);
   // Each is one file, so that a browser can import it without a bundler.
   for (const name of ['sim', 'client', 'node']) {
     await bundle(name, `www/api/${name}.ts`, { plugins: [modulesInDist] });
@@ -49,7 +51,7 @@ async function bundle(name, entry, { minify = false, plugins = [] }) {
       minify,
       rolldownOptions: {
         input: { [name]: inRoot(entry) },
-        external: ['ws'],
+        external: ['ws', 'miniflare'],
         output: { entryFileNames: '[name].mjs', chunkFileNames: `${name}-[name].mjs` },
       },
     },

@@ -5,7 +5,7 @@
 // functions also run in a bare clone, before `npm ci`.
 
 import { spawn, spawnSync } from 'node:child_process';
-import { accessSync, constants, readFileSync, statSync } from 'node:fs';
+import { accessSync, constants, statSync } from 'node:fs';
 import { setPriority } from 'node:os';
 import { delimiter, join, win32 } from 'node:path';
 import { root } from './paths.mjs';
@@ -160,37 +160,5 @@ export function isProgram(path) {
     return statSync(path).isFile();
   } catch {
     return false;
-  }
-}
-
-/**
- * Sends this process SIGTERM when its parent has ended, because npm's shell does not forward that
- * signal. Returns a function that cancels this.
- */
-export function endWithParent() {
-  const [parent, npm] = [process.ppid, npmAboveShell()];
-  const look = () => {
-    if (process.ppid === parent && (npmAboveShell() ?? npm) === npm) return;
-    clearInterval(timer);
-    console.error('✕ Stopping, because the process that started this command has ended');
-    process.kill(process.pid, 'SIGTERM');
-  };
-  const timer = setInterval(look, 500).unref();
-  return () => clearInterval(timer);
-}
-
-/**
- * Returns the parent of the shell in which npm runs this script, if Linux shows one. Debian's shell
- * stays between the two, and outlives a killed npm. Bash replaces itself with the script.
- */
-function npmAboveShell() {
-  const read = (/** @type {string} */ name) =>
-    readFileSync(`/proc/${process.ppid}/${name}`, 'utf8');
-  const script = process.env.npm_lifecycle_script;
-  try {
-    if (!script || !read('cmdline').includes(`\0-c\0${script}`)) return undefined;
-    return /^PPid:\s*(\d+)/m.exec(read('status'))?.[1];
-  } catch {
-    return undefined;
   }
 }

@@ -86,7 +86,8 @@ export function shippedPaths(packages) {
     for (const name of Object.keys({
       ...dependencies,
       ...optionalDependencies,
-      ...peerDependencies,
+      // Our own peer is optional, so users install it by themselves.
+      ...(path === '' ? {} : peerDependencies),
     })) {
       const found = resolve(packages, path, name);
       if (found && !(path === 'www' && BUILD_TOOLS.includes(name))) paths.add(found);

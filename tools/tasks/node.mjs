@@ -1,8 +1,8 @@
 // A node of a real ring, or a simulated world, under Node. Flags: www/server/cli/flags.ts.
 
 import { pathToFileURL } from 'node:url';
+import { endWithParent } from '../../www/server/cli/parent.mjs';
 import { bundleNode } from '../lib/edge.mjs';
-import { endWithParent } from '../lib/process.mjs';
 import { ensureWasm } from '../lib/wasm.mjs';
 import { provisionBuild } from '../provision/all.mjs';
 

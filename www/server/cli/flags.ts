@@ -164,14 +164,7 @@ export function readFlags(args: string[]): WorldFlags | NodeFlags {
     if (!/^[1-9]\d{0,2}$/.test(found)) throw bad(flag, found, 'a positive integer');
     config[flag] = Number(found);
   }
-  for (const flag of ['versioning', 'quorum', 'read-repair'] as const) {
-    const [found, mode] = [values[flag], flag.replace('-', '_') as Mode];
-    if (found === undefined) continue;
-    const allowed = MODES[mode].map(([value]) => value);
-    const value = allowed.find((one) => String(one) === found);
-    if (value === undefined) throw bad(flag, found || 'nothing', allowed.join(', '));
-    config[mode] = value;
-  }
+  Object.assign(config, modesOf(values));
   const allowsFaults = values['allow-faults'] ?? false;
   const handsOver = values['hand-over'] ?? false;
   const storeMib = storeMibOf(values['store-mib'] ?? `${STORE_MIB_MAX}`);
@@ -188,6 +181,22 @@ export function readFlags(args: string[]): WorldFlags | NodeFlags {
     allowsFaults,
     handsOver,
   };
+}
+
+/** Parses `--versioning`, `--quorum` and `--read-repair`, as far as they are given. */
+export function modesOf(
+  values: Partial<Record<'versioning' | 'quorum' | 'read-repair', string>>,
+): NodeFlags['config'] {
+  const config: NodeFlags['config'] = {};
+  for (const flag of ['versioning', 'quorum', 'read-repair'] as const) {
+    const [found, mode] = [values[flag], flag.replace('-', '_') as Mode];
+    if (found === undefined) continue;
+    const allowed = MODES[mode].map(([value]) => value);
+    const value = allowed.find((one) => String(one) === found);
+    if (value === undefined) throw bad(flag, found || 'nothing', allowed.join(', '));
+    config[mode] = value;
+  }
+  return config;
 }
 
 /** Parses the value of `--store-mib`. */

@@ -39,6 +39,12 @@ const COMMANDS: Command[] = [
     load: () => import('./node.ts'),
   },
   {
+    name: 'edge',
+    synopsis: '[OPTIONS]',
+    summary: 'run a ring on a local workerd, the edge runtime',
+    load: () => import('./edge.ts'),
+  },
+  {
     name: 'futures',
     synopsis: 'FILE OPTIONS',
     summary: 'count the futures of a run in which a predicate holds',

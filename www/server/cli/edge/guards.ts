@@ -1,16 +1,11 @@
-/** Gives `npm run edge` the guards of a Node process. Its task imports the bundle of this file. */
+/** Gives the edge ring the guards of a Node process. */
 
 import { readdirSync, statfsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { initSync, Peer } from '../../pkg/dynamo_peer.js';
-import { readModule } from '../adapters/node/modules.ts';
-import { stopBecause } from './ending.ts';
-import { BadFlag } from './flags.ts';
-
-export { writeWhole } from '../adapters/node/durable.ts';
-export { endWith, stopBecause } from './ending.ts';
-export { storeMibOf } from './flags.ts';
-export { ownFolder } from './own-folder.ts';
+import { initSync, Peer } from '../../../pkg/dynamo_peer.js';
+import { readModule } from '../../adapters/node/modules.ts';
+import { stopBecause } from '../ending.ts';
+import { BadFlag } from '../flags.ts';
 
 /** Room for the largest value on several replicas. */
 const SPARE_BYTES = 8 << 20;

@@ -1,12 +1,12 @@
 // @ts-check
-// Ties workerd to the process of `npm run edge`, so that neither runs without the other.
+// Ties workerd to the process that starts it, so that neither runs without the other.
 
 import { spawn } from 'node:child_process';
 import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
-import { startWorkerd } from './edge.mjs';
-import { Trouble } from './trouble.mjs';
+import { StartError } from './start-error.mjs';
+import { startWorkerd } from './workerd.mjs';
 
 /** @typedef {import('node:child_process').ChildProcess} ChildProcess */
 
@@ -21,7 +21,7 @@ export async function checkPort(port) {
   const probe = createServer((socket) => socket.destroy()).listen(port, '127.0.0.1');
   await once(probe, 'listening').catch(({ code }) => {
     const problem = code === 'EADDRINUSE' ? 'is already in use' : `cannot be opened (${code})`;
-    throw new Trouble(`--port: found ${port}, which ${problem}, allowed a free port`);
+    throw new StartError(`--port: found ${port}, which ${problem}, allowed a free port`);
   });
   await once(probe.close(), 'close');
 }
@@ -35,7 +35,8 @@ export async function checkPort(port) {
 export async function superviseWorkerd(host, options, onCrash) {
   let isStopping = false;
   // Miniflare neither exposes its child process nor reports that it has ended.
-  const onChild = (/** @type {{ process: ChildProcess }} */ { process: child }) =>
+  const onChild = (/** @type {unknown} */ message) => {
+    const { process: child } = /** @type {{ process: ChildProcess }} */ (message);
     child.once('spawn', () => {
       if (child.spawnargs[1] !== 'serve') return;
       killWithThisProcess(child, `✕ ${host} has stopped, because its command was killed`);
@@ -44,10 +45,11 @@ export async function superviseWorkerd(host, options, onCrash) {
         setTimeout(() => isStopping || onCrash(signal ?? `status ${status}`), 100);
       });
     });
+  };
   subscribe('child_process', onChild);
   const { runtime } = await startWorkerd(options)
     .catch((error) => {
-      throw new Trouble(`workerd failed to start: ${error.message}`);
+      throw new StartError(`workerd failed to start: ${error.message}`);
     })
     .finally(() => unsubscribe('child_process', onChild));
   for (const signal of ['SIGTERM', 'SIGINT']) {

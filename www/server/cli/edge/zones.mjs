@@ -1,8 +1,8 @@
 // @ts-check
-// The zones of the nodes of `npm run edge`.
+// The zones of the edge ring's nodes.
 
 import { existsSync, readFileSync } from 'node:fs';
-import { Trouble } from './trouble.mjs';
+import { StartError } from './start-error.mjs';
 
 const NEW_RING =
   'For other zones, start a new ring with --data, and copy the data with `ring export` and `ring import`.';
@@ -18,7 +18,7 @@ export function chooseZones({ count, stored, wanted }) {
   const existing = [...new Set(stored)];
   const zones = wanted?.split(',').map((zone) => zone.trim()) ?? existing;
   const refuse = (/** @type {string} */ why) =>
-    new Trouble(`--zones: found ${wanted || 'nothing'}, ${why}`, 2);
+    new StartError(`--zones: found ${wanted || 'nothing'}, ${why}`, 2);
   if (zones.includes('') || new Set(zones).size < zones.length) {
     throw refuse('allowed distinct names with commas between them, such as West,Central,East');
   }
@@ -32,7 +32,7 @@ export function chooseZones({ count, stored, wanted }) {
   const chosen = [...(stored ?? [])];
   const size = (/** @type {string} */ zone) => chosen.filter((other) => other === zone).length;
   while (zones.length > 0 && chosen.length < count) {
-    chosen.push([...zones].sort((a, b) => size(a) - size(b))[0]);
+    chosen.push([...zones].sort((a, b) => size(a) - size(b))[0] ?? '');
   }
   const empty = zones.find((zone) => size(zone) === 0);
   if (empty) throw refuse(`but no node would be in ${empty}. Raise --nodes.`);
