@@ -142,6 +142,7 @@ export const TIERS = {
       spec('real-rings/live-hold', 'a script goes on'),
       spec('real-rings/live-recording', 'on workerd and workers'),
       spec('real-rings/live-shop', 'the shop goes on'),
+      spec('real-rings/live-shop', 'light their arcs'),
       spec('real-rings/stress', 'leaving in the middle of a run'),
       spec('real-rings/tabs-kept'),
       spec('real-rings/tabs-recovery', 'deletes nothing'),

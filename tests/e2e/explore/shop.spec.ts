@@ -270,7 +270,7 @@ test('by keyboard, the traffic overloads the ring, and nodes come and go', async
   await ring.button('Remove 3').press('Enter');
   await expect(page.locator('.zone-node')).toHaveCount(12);
   await ring.advance(20_000);
-  await expect(status(page)).toHaveText('Recovered');
+  await expect(status(page)).toHaveText('Rebalanced');
   await expect(page.locator('.busy-meter')).toHaveCount(0);
 });
 

@@ -62,6 +62,60 @@ test('East serves alone while the edge server is stopped', async ({ page }) => {
   }
 });
 
+test('on the edge ring, nodes light their arcs, and arcs name their owners', async ({ page }) => {
+  const machine = new Machine();
+  try {
+    const { link } = await machine.edge('--nodes', '8', '--zones', 'West,Central');
+    const shop = await LiveShop.open(page, link);
+    await shop.press('Add East in this tab');
+    await expect(shop.status).toHaveText('Rebalanced', { timeout: 180_000 });
+    const [arcs, lit] = [page.locator('.band [data-range]'), page.locator('.band .lift')];
+    const litRanges = () =>
+      lit.evaluateAll((all) => all.map((one) => Number(one.getAttribute('data-range'))));
+    const count = await arcs.count();
+    await expect(lit).toHaveCount(0);
+
+    // The arrow keys visit every node, and each arc is lit for exactly one of them.
+    const owners: string[] = [];
+    await page.keyboard.press('Shift');
+    await shop.node('A').focus();
+    for (let i = 0; i < 12; i++) {
+      const name = (await page.locator('.node:focus .nl').textContent()) ?? '';
+      const isNew = (ranges: number[]) => ranges.length > 0 && !ranges.some((it) => owners[it]);
+      await expect.poll(async () => isNew(await litRanges())).toBe(true);
+      for (const range of await litRanges()) owners[range] = name;
+      await page.keyboard.press('ArrowRight');
+    }
+    expect([owners.filter(Boolean).length, new Set(owners).size]).toEqual([count, 12]);
+    await shop.main.focus();
+    await expect(lit).toHaveCount(0);
+
+    const rangesOf = (name: string) => owners.flatMap((owner, i) => (owner === name ? i : []));
+    for (const name of ['C', 'T2']) {
+      await shop.node(name).hover();
+      await expect.poll(litRanges).toEqual(rangesOf(name));
+    }
+    for (const name of ['D', 'T3']) {
+      const [range = 0] = rangesOf(name);
+      const { x, y } = await arcs
+        .nth(range)
+        .locator('path')
+        .evaluate((path: SVGPathElement) => {
+          const middle = path.getPointAtLength(path.getTotalLength() / 2);
+          const { x, y } = middle.matrixTransform(path.getScreenCTM() ?? undefined);
+          return { x, y };
+        });
+      await page.mouse.move(x, y);
+      await expect(page.locator('.band .owner')).toHaveText(name);
+      expect(await litRanges()).toEqual(rangesOf(name));
+    }
+    await shop.caption.hover();
+    await expect(lit).toHaveCount(0);
+  } finally {
+    await machine.end();
+  }
+});
+
 test('either window reloads during a move, and no journal is lost', async ({ page }) => {
   const shop = await LiveShop.open(page);
   for (const delay of [0, 400, 900]) {

@@ -125,6 +125,21 @@ test('a loss is named in the same line as the recovery', async () => {
   expect(caption(situation())).toMatch(/^Every surviving cart has its 3 replicas again/);
 });
 
+test('a join is headed as rebalancing, unless a node has failed too', async () => {
+  const { situation, pass, act } = await shop();
+  const title = () => headline(situation()).title;
+  await act({ join: { name: 'M', via: 'A', zone: 'East' } });
+  await pass(100);
+  expect(title()).toBe('Rebalancing');
+  await pass(60_000);
+  expect(title()).toBe('Rebalanced');
+  await act(kill('E'), { join: { name: 'N', via: 'A', zone: 'East' } });
+  await pass(13_000);
+  await act(restart('E'));
+  await pass(60_000);
+  expect(title()).toBe('Recovered');
+});
+
 test('if nothing can finish a recovery, the panel offers a replay with what can', async () => {
   const { app, situation, pass, act, status, offers } = await shop({ anti_entropy: false });
   await act(STOP, kill('E', 'lose'), restart('E'));

@@ -68,9 +68,9 @@ export class Panel {
     const { situation, ui } = ring;
     if (!situation) return nothing;
     const showAll = { label: 'Show all keys', act: () => ui.guard(ring.follow({ kind: 'shop' })) };
-    const { word, loss } = headline(situation);
+    const { title, loss } = headline(situation);
     return html`${panel(healthOf(ring, situation, [showAll]))}
-      <p class="unseen" data-announce="running">${word}${loss && ', with a loss'}. ${reason(situation)}</p>`;
+      <p class="unseen" data-announce="running">${title}${loss && ', with a loss'}. ${reason(situation)}</p>`;
   }
 
   #zones(): TemplateResult | typeof nothing {

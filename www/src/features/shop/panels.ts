@@ -44,8 +44,8 @@ export class ShopPanels {
     const { expectKill } = this.ring.can;
     const victim = expectKill && this.prompt(situation)?.offer?.kills;
     if (victim) expectKill(victim);
-    const { word, loss } = headline(situation);
-    const status = [word, loss && 'with a loss'].filter(Boolean).join(', ');
+    const { word, title, loss } = headline(situation);
+    const status = [title, loss && 'with a loss'].filter(Boolean).join(', ');
     if (status === this.#announced) return;
     const { outcomes } = situation.report;
     const hasCost =

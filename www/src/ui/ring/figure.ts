@@ -43,6 +43,7 @@ import { drawDot, drawNode, type NodeDrawing } from './nodes';
 import { drawNumbers, tokenNumbers } from './numbers';
 import { Painter } from './painter';
 import { readPalette } from './palette';
+import { Pointing } from './pointing';
 import { type RimFocus, rim } from './rim';
 import { type Scene, wordsOf } from './scene';
 import type { ShopLayer } from './shop-layer';
@@ -74,6 +75,7 @@ export class RingFigure {
   readonly #app: Deps;
   readonly #canvas: Ref<HTMLCanvasElement> = createRef();
   readonly #watch = new ResizeObserver(() => this.#measure());
+  readonly #pointing = new Pointing(() => this.#app.ui.changed());
   #painter: Painter | null = null;
   #centre: Box | null = null;
   #measured: Geometry | null = null;
@@ -342,7 +344,12 @@ export class RingFigure {
     this.#centre = isOverview ? null : centreBox(this.#app, g, view);
     const keys = this.#keyNames();
     const nodes = [...ring.nodes.keys()].filter((node) => isShown(g, node));
-    const focus = { walk: view?.walk ?? NO_WALK, node: view ? -1 : focusNode, planned: ui.planned };
+    const focus = {
+      walk: view?.walk ?? NO_WALK,
+      node: view ? -1 : focusNode,
+      planned: ui.planned,
+      ...this.#pointing.on(ring),
+    };
     const above = () => [
       this.#layer?.spotlight(g),
       isOverview && snap.health && !view
@@ -356,7 +363,8 @@ export class RingFigure {
       >${isOverview ? nothing : describeRing(g, run, ring, view)}</p><svg class="ring"
       viewBox="${-g.width / 2} ${-g.height / 2} ${g.width} ${g.height}"
         role="group" aria-label="Ring of ${ring.nodes.length} nodes${partitions}"
-        @keydown=${this.#keys} @click=${this.#click} @focusin=${this.#focused}>
+        @keydown=${this.#keys} @click=${this.#click} @focusin=${this.#focused}
+        @focusout=${this.#pointing} @pointerover=${this.#pointing} @pointerleave=${this.#pointing}>
       ${onEachRing(g, (one) => svg`${this.#rim(one, ring, focus)}<circle class="dial" r=${g.out - g.band} />`)}
       ${isOverview ? nothing : guard([g, ring.nodes], () => drawZones(g, ring))}
       ${isOverview ? shop?.belowNodes(g) : drawCuts(g, ring.cuts ?? [])}
@@ -474,6 +482,7 @@ export class RingFigure {
   #keys = (event: KeyboardEvent): void => this.onKey(event);
 
   #focused = (event: FocusEvent): void => {
+    this.#pointing.handleEvent(event);
     const thing = (event.target as Element).closest<SVGGElement>(THINGS);
     const stop = thing ? this.#things().indexOf(thing) : -1;
     if (stop < 0 || stop === this.tabStop) return;

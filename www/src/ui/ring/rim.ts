@@ -12,12 +12,26 @@ export interface RimFocus {
   node: number;
   /** The ranges that a previewed join or leave would move. They replace the other two. */
   planned: ReadonlySet<number>;
+  /** The node that has the pointer or the focus, or -1. Its ranges replace the first two. */
+  pointed: number;
+  /** The range under the pointer, which names its owner however narrow it is; or -1. */
+  named: number;
 }
 
 /** With more ranges than this, only those that stand out are drawn singly. */
 const CELLS_MAX = 512;
 /** How much wider than the band a range is when it stands out. */
 const LIFT = 1.5;
+const NAME_PX = 20;
+
+/** Stands outside the band, where neither it nor the pointer hides a narrow range. */
+function ownerName(g: Geometry, ring: Ring, i: number): SVGTemplateResult {
+  const { x, y } = polar(middleOf(cellOf(g, i)), g.out + NAME_PX);
+  const within = (at: number, size: number) =>
+    Math.sign(at) * Math.min(Math.abs(at), size / 2 - NAME_PX / 2);
+  return svg`<text translate="no" class="owner" x=${within(x, g.width)} y=${within(y, g.height)}
+    >${ring.nodes[ring.owners[i] ?? -1]?.name}</text>`;
+}
 
 function cell(g: Geometry, ring: Ring, i: number, isLifted: boolean): SVGTemplateResult {
   const whole = cellOf(g, i);
@@ -28,7 +42,8 @@ function cell(g: Geometry, ring: Ring, i: number, isLifted: boolean): SVGTemplat
   const { x, y } = polar(middleOf(whole), radius);
   const letter = svg`<text translate="no" class="own" x=${x.toFixed(1)} y=${(y + 3.9).toFixed(1)}>${name}</text>`;
   const hasTint = owner >= 0 && (g.isSmall || isLifted);
-  return svg`<g class="cell ${hasTint ? tintOf(owner, g.tints) : ''} ${isLifted ? 'lift' : ''}">
+  return svg`<g class="cell ${hasTint ? tintOf(owner, g.tints) : ''} ${isLifted ? 'lift' : ''}"
+    data-range=${i}>
     <path class="base" d=${arc(whole.from + gap, whole.to - gap, radius)}
       stroke-width=${isLifted ? g.band * LIFT : g.band} />
     ${isLifted && name.length === 1 && hasLetter(g, whole) ? letter : nothing}</g>`;
@@ -43,13 +58,18 @@ function ranges(g: Geometry, ring: Ring): SVGTemplateResult {
   })}`;
 }
 
-export function rim(g: Geometry, ring: Ring, { walk, node, planned }: RimFocus): SVGTemplateResult {
+export function rim(g: Geometry, ring: Ring, focus: RimFocus): SVGTemplateResult {
+  const { walk, node, planned, named } = focus;
   if (g.onCircle) return ranges(g, ring);
   const listed = new Set(
     walk.flatMap((step) => (step.skipped === undefined ? step.partition : [])),
   );
-  const isLifted = (i: number) =>
-    planned.size > 0 ? planned.has(i) : listed.has(i) || ring.owners[i] === node;
+  // A key's preference list stays, so that the pointer can walk along it.
+  const pointed = named >= 0 && listed.size > 0 ? -1 : focus.pointed;
+  const isLifted = (i: number) => {
+    if (planned.size > 0) return planned.has(i);
+    return pointed >= 0 ? ring.owners[i] === pointed : listed.has(i) || ring.owners[i] === node;
+  };
   const isBand = g.partitions > CELLS_MAX;
   const band = svg`<g class="cell"><path class="base" d=${arc(0, 1, g.out - g.band / 2)}
     stroke-width=${g.band} /></g>`;
@@ -57,5 +77,6 @@ export function rim(g: Geometry, ring: Ring, { walk, node, planned }: RimFocus):
     isBand && !isLifted(i) ? [] : cell(g, ring, i, isLifted(i)),
   );
   // The Tables view tells a screen reader who owns what.
-  return svg`<g class="band" aria-hidden="true">${isBand ? band : nothing}${cells}</g>`;
+  return svg`<g class="band ${pointed >= 0 ? 'pointed' : ''}" aria-hidden="true"
+    >${isBand ? band : nothing}${cells}${named >= 0 ? ownerName(g, ring, named) : nothing}</g>`;
 }

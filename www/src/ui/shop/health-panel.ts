@@ -110,9 +110,9 @@ export function statusCard(
   look = '',
   body: unknown = nothing,
 ): TemplateResult {
-  const { word, loss, time } = headline(situation);
+  const { word, title, loss, time } = headline(situation);
   return html`<section class="health ${word.toLowerCase()} ${look}" aria-label="Health" tabindex="-1">
-    <div class="headline"><h2 data-testid="status">${word}${
+    <div class="headline"><h2 data-testid="status">${title}${
       loss ? html`<span class="loss">, ${loss}</span>` : nothing
     }</h2> <span>${time}</span></div> ${body}</section>`;
 }

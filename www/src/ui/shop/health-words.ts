@@ -54,6 +54,21 @@ export interface Headline {
   /** What was lost, if anything was. */
   loss: string;
   time: string;
+  /** The word as it is shown. After a join or a removal alone, there is nothing to recover from. */
+  title: string;
+}
+
+const REBALANCING: Partial<Record<Headline['word'], string>> = {
+  Recovering: 'Rebalancing',
+  Recovered: 'Rebalanced',
+};
+
+function isRebalancing(situation: Situation): boolean {
+  const { moving, stale_views } = situation.report.health.outstanding;
+  // A live ring's members may know of a join before the page does.
+  if (actionsOfIncident(situation).length === 0) return moving + stale_views > 0;
+  const causes = situation.incident?.causes ?? [];
+  return causes.length > 0 && causes.every(changesMembership);
 }
 
 export function headline(situation: Situation): Headline {
@@ -76,6 +91,7 @@ export function headline(situation: Situation): Headline {
     word,
     loss: loss.filter(Boolean).join(', '),
     time,
+    title: (isRebalancing(situation) && REBALANCING[word]) || word,
   });
   const { began_ms = now, recovery_ms, ended_ms } = recovery ?? {};
   const since = recovery_ms ?? began_ms;
