@@ -1,5 +1,5 @@
 // What three Durable Objects would cost on Cloudflare, counted on a local workerd.
-// It counts requests, which include alarms, and rows for five minutes, and scales them to a day.
+// It counts requests, which include alarms, and rows written and read for five minutes, and scales them to a day.
 // It omits sockets without the secret: those wake no node, but one object is billed until their
 // handshake times out.
 
@@ -12,19 +12,23 @@ import { launchChromium } from './site.mjs';
 const SETTLE_MS = 20_000;
 /** The shoppers run for as long. */
 const COUNTED_MS = 5 * 60_000;
+const WAKE_PUTS = 900;
+/** A ring sleeps within a minute of its last client. */
+const ASLEEP_MS = 70_000;
 const DAY_MS = 86_400_000;
 const MESSAGES_PER_REQUEST = 20;
 
-/** Counts for `COUNTED_MS`, and scales the result to `periodMs`. */
-async function count(url, use, periodMs = DAY_MS) {
+/** Counts for `COUNTED_MS`, which begin with `act`, and scales the result to `periodMs`. */
+async function count(url, use, periodMs = DAY_MS, act = async () => {}) {
   const read = async () => (await fetch(`${url}/counts`)).json();
   const before = await read();
+  await act();
   await sleep(COUNTED_MS);
   const after = await read();
   const scaled = (name) => Math.round(((after[name] - before[name]) * periodMs) / COUNTED_MS);
   const messages = scaled('messages');
   const requests = scaled('requests') + Math.round(messages / MESSAGES_PER_REQUEST);
-  return { use, requests, messages, rows: scaled('rows') };
+  return { use, requests, messages, rows: scaled('rows'), rows_read: scaled('rows_read') };
 }
 
 async function withProcess(t, url) {
@@ -43,6 +47,21 @@ async function withGets(t, url) {
   t.after(() => clearInterval(timer));
   await sleep(SETTLE_MS);
   return count(url, 'a day of one get a second');
+}
+
+/** A wake reads every node's journal, which has a row for each append. */
+async function withWake(_, url) {
+  const headers = { Authorization: `Bearer ${SECRET}` };
+  const send = async (key, init) => {
+    const response = await fetch(`${url}/rings/edge/keys/${key}`, { headers, ...init });
+    const text = await response.text();
+    if (!response.ok) throw new Error(text);
+  };
+  await fetch(`${url}/health`);
+  await sleep(SETTLE_MS);
+  for (let i = 0; i < WAKE_PUTS; i++) await send(`key-${i}`, { method: 'PUT', body: 'milk' });
+  await sleep(ASLEEP_MS);
+  return count(url, `one wake after ${WAKE_PUTS} puts`, COUNTED_MS, () => send('key-0'));
 }
 
 async function withPage(t, url) {
@@ -82,5 +101,5 @@ export async function measure() {
       for (const end of ends) await end();
     }
   };
-  return (await Promise.all([withProcess, withGets, withPage].map(onOwnRing))).flat();
+  return (await Promise.all([withProcess, withGets, withWake, withPage].map(onOwnRing))).flat();
 }

@@ -5,7 +5,14 @@ import worker, { NodeObject as Uncounted } from '../../www/server/adapters/worke
 
 export { RoomsObject, WorldObject } from '../../www/server/adapters/workerd/worker.ts';
 
-const counts = { requests: 0, messages: 0, rows: 0 };
+const counts = { requests: 0, messages: 0, rows: 0, rows_read: 0 };
+/** A cursor counts its rows as they are read, so the latest one is added up later. */
+let cursor = null;
+
+function settleCursor() {
+  counts.rows_read += cursor?.rowsRead ?? 0;
+  cursor = null;
+}
 
 /** Calls `count` with the result and the receiver of each call of a method. */
 function afterCall(object, name, count) {
@@ -25,9 +32,12 @@ for (const name of ['fetch', 'alarm'])
 
 export class NodeObject extends Uncounted {
   constructor(ctx, env) {
-    afterCall(ctx.storage.sql, 'exec', ({ rowsWritten }) => {
-      counts.rows += rowsWritten;
+    afterCall(ctx.storage.sql, 'exec', (next) => {
+      settleCursor();
+      cursor = next;
+      counts.rows += next.rowsWritten;
     });
+    afterCall(ctx.storage.kv, 'get', () => counts.rows_read++);
     afterCall(ctx.storage.kv, 'put', () => counts.rows++);
     afterCall(ctx.storage, 'setAlarm', () => counts.rows++);
     super(ctx, env);
@@ -35,6 +45,9 @@ export class NodeObject extends Uncounted {
 }
 
 export default {
-  fetch: (request, ...rest) =>
-    request.url.endsWith('/counts') ? Response.json(counts) : worker.fetch(request, ...rest),
+  fetch(request, ...rest) {
+    if (!request.url.endsWith('/counts')) return worker.fetch(request, ...rest);
+    settleCursor();
+    return Response.json(counts);
+  },
 };
