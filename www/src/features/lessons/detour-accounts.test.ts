@@ -84,3 +84,10 @@ test('Back to step works after the way back has failed once', async () => {
   await guide.detour.end();
   expect([guide.detour, run.kept]).toEqual([null, kept]);
 });
+
+test('with W = 3 and exactly R nodes left, only writes are said to fail', async () => {
+  const { act } = await playing(4, 4);
+  expect(await act(kill('C'))).toMatch(
+    /^Writes now fail: they need 3 nodes, and can reach only 2\./,
+  );
+});
