@@ -41,7 +41,7 @@ test('the speaker’s window follows the wall, and steers it', async ({ page }) 
   // To the end of what plays, and on: from the second window, by the clicker's key.
   await toQuestion(lesson, speaker);
   const now = speaker.getByRole('region', { name: 'On the screen' });
-  await expect(now).toContainText('The answer to come. A and B have the eggs.');
+  await expect(now).toContainText('The answer to come. A and B have the eggs,');
   await expect(lesson.panel).not.toContainText('A and B have');
   expect(await violations(speaker)).toEqual([]);
 
