@@ -74,36 +74,39 @@ describe.each(['process', 'worker'])('the removal of a running %s finishes', (ru
     });
   });
 
-  // The key is in the partition that the node keeps, or in another.
-  test.each(['first', 'last'])(
-    'with a refused key in its %s partition, merged after two minutes',
-    (end) =>
-      runCase(ring(2, { quorum: [3, 1, 1] }), async ({ world }) => {
-        const [a, b] = world.machines;
-        const leaver = await join(world);
-        const key = keyAt(end === 'first' ? '000' : 'fff');
-        await putAll(
-          world,
-          [a, leaver].map((via) => [via, key, via.name.repeat(600_000)]),
-        );
-        await remove(world, leaver);
-        await world.scheduler.pass(2 * REAP_AFTER_MS);
-        expect(leaver.status()).toMatchObject({ membership: 'leaving', keys: 1 });
-        expect(a.status().moving_partitions).toBe(1);
+  // The key is in the partition that the node keeps, or in another. After a join, that other
+  // partition lacks its third replica for a while.
+  test.each([
+    ['in its first partition', '000', false],
+    ['in its last partition', 'fff', false],
+    ['and a node that joins meanwhile', 'fff', true],
+  ])('with a refused key %s, merged after two minutes', (_, position, isJoined) =>
+    runCase(ring(2, { quorum: [3, 1, 1] }), async ({ world }) => {
+      const [a, b] = world.machines;
+      const leaver = await join(world);
+      const key = keyAt(position);
+      await putAll(
+        world,
+        [a, leaver].map((via) => [via, key, via.name.repeat(600_000)]),
+      );
+      await remove(world, leaver);
+      await world.scheduler.pass(10_000);
+      if (isJoined) world.addServer({ runtime: 'process', seeds: ['A'] });
+      await world.scheduler.pass(2 * REAP_AFTER_MS);
+      expect(leaver.status()).toMatchObject({ membership: 'leaving', keys: 1 });
+      expect(a.status().moving_partitions).toBe(1);
 
-        const seen = new Set();
-        for (let merges = 0; merges < 2; merges++) {
-          const { value: read } = await world.scheduler.settle(
-            direct(b)({ kind: 'get', key, r: 2 }),
-          );
-          for (const value of read.values) seen.add(value[0]);
-          const { context } = read;
-          await world.scheduler.settle(direct(b)({ kind: 'put', key, value: 'merged', context }));
-          await world.scheduler.pass(12_000);
-        }
-        expect([...seen].sort()).toEqual(['A', 'C', 'm']);
-        await expectRemoved(world, leaver, 15_000);
-      }),
+      const seen = new Set();
+      for (let merges = 0; merges < 2; merges++) {
+        const { value: read } = await world.scheduler.settle(direct(b)({ kind: 'get', key, r: 2 }));
+        for (const value of read.values) seen.add(value[0]);
+        const { context } = read;
+        await world.scheduler.settle(direct(b)({ kind: 'put', key, value: 'merged', context }));
+        await world.scheduler.pass(12_000);
+      }
+      expect([...seen].sort()).toEqual(['A', 'C', 'm']);
+      await expectRemoved(world, leaver, 15_000);
+    }),
   );
 });
 
