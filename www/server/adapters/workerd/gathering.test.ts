@@ -11,10 +11,14 @@ beforeEach(() => void vi.useFakeTimers({ now: 0 }));
 afterEach(() => void vi.useRealTimers());
 
 /**
- * Returns when a get at A begins, on a virtual clock. `starts` has the times at which objects run,
- * by default 0. The `killed` run, but never connect.
+ * Returns when a request at A begins, on a virtual clock. `starts` has the times at which objects
+ * run, by default 0. The `killed` run, but never connect.
  */
-async function beginOfGet(starts: Record<string, number>, { killed = '', r = 0, timeoutMs = 0 }) {
+async function beginOf(
+  request: (node: RingNode) => unknown,
+  starts: Record<string, number>,
+  killed = '',
+) {
   const isHere = (name: string) => Date.now() >= (starts[name] ?? 0) && !killed.includes(name);
   const status = () => ({
     r: 2,
@@ -23,20 +27,26 @@ async function beginOfGet(starts: Record<string, number>, { killed = '', r = 0, 
     unheard: NAMES.filter((name) => !isHere(name)),
   });
   let begunAt: number | undefined;
+  const begin = () => (begunAt = Date.now());
   const host = {
     isMember: () => true,
     replicasOf: () => REPLICAS,
     links: { nodes: () => NAMES.slice(1).filter(isHere) },
-    operator: { status },
+    operator: { status, health: begin, remove: begin, scan: begin },
     view() {},
-    get: () => (begunAt = Date.now()),
+    get: begin,
   } as unknown as PeerHost & RingNode;
   const ping = (name: string) =>
     new Promise((resolve) => setTimeout(resolve, Math.max(0, (starts[name] ?? 0) - Date.now())));
   const gathered = new Gathering(host, NAMES.slice(1), ping).gather(host);
-  void gathered.then((node) => node.get(new Uint8Array(), { context: '', r, w: 0, timeoutMs }));
+  void gathered.then(request);
   await vi.advanceTimersByTimeAsync(10_000);
   return begunAt;
+}
+
+function beginOfGet(starts: Record<string, number>, { killed = '', r = 0, timeoutMs = 0 }) {
+  const how = { context: '', r, w: 0, timeoutMs };
+  return beginOf((node) => node.get(new Uint8Array(), how), starts, killed);
 }
 
 test.each([
@@ -50,4 +60,12 @@ test.each([
   ['the replicas are killed', {}, { killed: 'DE' }, 1_000],
 ])('if %s, the first get waits for as long as that helps', async (_, starts, options, ms) => {
   expect(await beginOfGet(starts, options)).toBe(ms);
+});
+
+test.each<[string, (node: RingNode) => unknown]>([
+  ['health check', ({ operator }) => operator.health()],
+  ['removal', ({ operator }) => operator.remove(1, false)],
+  ['export', ({ operator }) => operator.scan(undefined, 1, false)],
+])('the first %s waits for the slowest node', async (_, request) => {
+  expect(await beginOf(request, { B: 4_000, D: 1_500 })).toBe(4_000);
 });

@@ -11,6 +11,7 @@ test.each([
   ['a member that is down', {}, false, /1 partition left.*waiting for C, which is down/],
 ])('a node that keeps its last partition for %s ends the wait', async (_, more, is_up, error) => {
   const members = [
+    { name: 'B', membership: 'removed', is_up: false },
     { name: 'C', membership: 'member', is_up },
     { name: 'N', membership: 'leaving', is_up: true, partitions: 1 },
   ];
