@@ -145,6 +145,8 @@ function caption({ result }: Shown): unknown {
 
 function clientRow({ stage, setup: { moves }, result, change }: Shown, client: Client) {
   const item = ITEMS[writesIn(moves)];
+  // The next item goes to whoever writes first, but the text of stage 1 gives each client their own.
+  const offer = stage === 1 ? 'Write via' : `Add ${item} via`;
   const isFull = moves.length >= MOVES_MAX;
   const move = (via: string | null) => () => change({ moves: [...moves, { client, via }] });
   const sinceWrite = moves.slice(moves.findLastIndex(({ via }) => via) + 1);
@@ -161,7 +163,7 @@ function clientRow({ stage, setup: { moves }, result, change }: Shown, client: C
   return html`<div role="group" aria-label=${client}>
     <span><b>${client}</b>’s context: <span>${bracketed(result.contexts[client].clock)}</span></span>
     ${stage > 0 ? read : nothing}
-    <span>${item ? `Add ${item} via` : 'Cart is full'}</span>${COORDINATORS.map(write)}</div>`;
+    <span>${item ? offer : 'Cart is full'}</span>${COORDINATORS.map(write)}</div>`;
 }
 
 function controls(scene: Shown): TemplateResult {

@@ -83,9 +83,9 @@ function outlook(result: Gossip): string {
   if (faults.isDown) return 'A is no longer needed: every node that knows passes it on.';
   const latest = result.spread.informed.filter(({ round }) => round > 0 && round === rounds.length);
   if (latest.length > 0) {
-    const called = `Solid arrows: ${latest.length - pulls(latest)} got a call from a node that knew.`;
+    const called = `Solid arrows: ${count(latest.length - pulls(latest), 'node')} got a call from one that knew.`;
     if (pulls(latest) === 0) return called;
-    return `${called} Dotted arrows: ${pulls(latest)} made the call, and heard the news in reply.`;
+    return `${called} Dotted arrows: ${count(pulls(latest), 'node')} made the call, and heard the news in reply.`;
   }
   return 'Each node calls one random peer a round, and they swap tables. So a node also tells whoever calls it.';
 }

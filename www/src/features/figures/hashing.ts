@@ -87,7 +87,7 @@ const JOIN: Part = {
         : `${NEWCOMER} takes keys only from ${nameOf(from)}, the next node clockwise.`;
     const moved = keys.map(({ modulo }) => modulo).filter(hasMoved);
     const needless = moved.filter(([, to]) => to < NODES).length;
-    return html`<b>${onRing}</b> Hash mod n moves ${moved.length}, and ${needless} of those do not even go to ${NEWCOMER}.`;
+    return html`<b>${onRing}</b> Hash mod n would move ${moved.length} keys, ${needless} of them needlessly from one old node to another.`;
   },
   control: ({ setup: { joinsAt }, change }) =>
     slider({

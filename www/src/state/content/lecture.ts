@@ -73,7 +73,7 @@ export const LECTURE_PARTS: readonly LecturePart[] = [
     lesson: 10,
     steps: [1, 2, 3],
     minutes: 4,
-    question: 'How does every node know the ring?',
+    question: 'How do nodes learn who has joined?',
     answer: 'Gossip spreads the membership, with nobody in charge.',
   },
 ];
