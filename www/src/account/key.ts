@@ -22,7 +22,8 @@ export function newestText(facts: Facts, view: KeyView): string {
   if (sibling) return siblingsText(facts, view, copies);
   if (version?.deleted) return `${holdersText(facts, copies, `the tombstone of ${key}`)}.`;
   const older = `the older version ${quoted(version?.value)}`;
-  return `${holdersText(facts, copies, lossOf(facts) ? older : `the newest version of ${key}`)}.`;
+  const isOlder = lossOf(facts) || wasDeleted(facts.requests, view.key, version);
+  return `${holdersText(facts, copies, isOlder ? older : `the newest version of ${key}`)}.`;
 }
 
 function siblingsText(facts: Facts, view: KeyView, copies: Copies): string {

@@ -35,9 +35,11 @@ function versionsCalled({ run, it }: Reading, what: string): Version[] | undefin
     return isTombstone === what.includes('tombstone') ? missed : undefined;
   }
   if (what.startsWith('the older')) {
-    const isOlder =
-      newest.length === 1 && hasLoss(run) && isQuoted(what.slice(18), newest[0]?.value);
-    return isOlder ? newest : undefined;
+    const isRevived = run.ops.some(
+      (op) => op.key === run.key && op.kind === 'delete' && isLost(run, op),
+    );
+    const isOlder = newest.length === 1 && (hasLoss(run) || isRevived);
+    return isOlder && isQuoted(what.slice(18), newest[0]?.value) ? newest : undefined;
   }
   const stored = newest.filter((one) => run.copiesOf([one]).some(({ owner }) => !owner)).length;
   const isSingle = newest.length === 1;
@@ -171,6 +173,13 @@ export const COPY_CLAUSES: Clause[] = [
   about('<nodes> lacks? (that version|the tombstone|the version “.*”)', (reading, names) =>
     list(names).every((name) => reading.run.replicas().includes(name) && !storesIt(reading, name)),
   ),
+  clause('<nodes> lacks? every version', (reading, names) =>
+    list(names).every(
+      (name) =>
+        reading.run.replicas().includes(name) &&
+        !storesIt({ ...reading, it: reading.run.newest }, name),
+    ),
+  ),
   clause('<nodes> lacks? some versions', (reading, names) =>
     list(names).every((name) =>
       reading.run.newest.some((one) => !storesIt({ ...reading, it: [one] }, name)),
@@ -222,11 +231,14 @@ export const COPY_CLAUSES: Clause[] = [
     2,
   ),
   about(
-    'No reachable replica has <it>(?:, so a read can miss it until (?:the|a) hint is delivered)?',
-    (reading) => {
-      const reachable = holdersOf(reading).filter(reading.run.isReachable);
-      return reachable.length > 0 && !reachable.some((name) => storesIt(reading, name));
+    'No reachable replica has <it>(?:, so a read can miss it( until (?:the|a) hint is delivered)?)?',
+    (reading, _, until) => {
+      const holders = holdersOf(reading);
+      const reachable = holders.filter(reading.run.isReachable);
+      const lacking = until ? holders : reachable;
+      return reachable.length > 0 && !lacking.some((name) => storesIt(reading, name));
     },
+    0,
   ),
   clause(
     '<nodes> <absent>, so the hints? cannot reach <nodes> for now',

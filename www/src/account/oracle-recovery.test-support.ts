@@ -115,6 +115,16 @@ export const RECOVERY_CLAUSES: Clause<Replay>[] = [
     isRecovery,
   ),
   clause(
+    `(${Object.keys(EVENTS).join('|')}) had brought <nodes> an earlier version(?: from <nodes>)?(?: after <time>)?`,
+    (reading, mechanism, ...rest) => {
+      const { run } = reading;
+      const times = [run.whatIf.moved_ms, ...run.deliveries.map(({ at_ms }) => at_ms)];
+      const stored = times.flatMap((ms) => copiesIn(run.at(ms), run.key));
+      const isOld = stored.some((it) => it.versions.some((one) => !run.isAmong(run.newest, one)));
+      return isOld && isRecovery(reading, mechanism, 'updated', ...rest);
+    },
+  ),
+  clause(
     'Hinted handoff has ended: <nodes> (?:has dropped its hint|have dropped their hints) for <nodes>',
     ({ run }, holders, owners) => {
       const handoffs = run.deliveries.filter(({ kind }) => kind === 'hint-delivered');

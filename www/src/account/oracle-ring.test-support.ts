@@ -238,8 +238,11 @@ export const RING_CLAUSES: Clause<Replay>[] = [
       missingCopies(run).length === 0,
   ),
   clause(
-    'The (?:transfer|refill) waits for <nodes>',
-    (reading, names) => list(names).every(reading.run.isAbsent) && waits(reading),
+    'The (?:transfer|refill) waits for <nodes>(, which will have no key to send)?',
+    (reading, names, empty) =>
+      list(names).every(
+        (name) => reading.run.isAbsent(name) && !(empty && keysOf(reading.run.nodes, name)[0]),
+      ) && waits(reading),
   ),
   clause('No node has the others', ({ counted }) => counted?.missing.length === 0),
   clause(

@@ -64,7 +64,10 @@ export function repairToCome(
   const [first] = open;
   if (!first) return [];
   const isOne = open.every(({ version }) => includes(facts, [first.version], version));
-  const lacked = isOne ? nameOf?.(first.version) : 'some versions';
+  // To name one sibling would suggest that an empty replica has the other.
+  const lacksAll = open.every(({ isEmpty }) => isEmpty) && facts.view?.alive[1] !== undefined;
+  const some = isOne ? nameOf?.(first.version) : 'some versions';
+  const lacked = lacksAll ? 'every version' : some;
   const lack = nameOf ? `${withVerb(lackingIn(open), 'lacks', 'lack')} ${lacked}. ` : '';
   return repairOf(facts, outlook, open).map((form) => lack + form);
 }

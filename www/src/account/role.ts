@@ -41,9 +41,11 @@ export function roleText(facts: Facts, view: KeyView, request: OpView): string {
       (one) =>
         one.stands_in_for && order.includes(node) && order.indexOf(one.node) > order.indexOf(node),
     );
-    return successor
-      ? `${markNode(successor.node)} was the fallback node in place of ${markNode(node)}.`
-      : `${markNode(node)} is not a replica of ${keyText(facts)}.`;
+    if (successor)
+      return `${markNode(successor.node)} was the fallback node in place of ${markNode(node)}.`;
+    // The walk leaves out a fallback node that has failed, so the node may have been passed over.
+    const mayHaveMattered = !order.includes(node) && answers.some((one) => one.stands_in_for);
+    return mayHaveMattered ? '' : `${markNode(node)} is not a replica of ${keyText(facts)}.`;
   }
   if (outcome !== 'ok' || latency_ms === undefined) return '';
   const wasSlow = snap.actions.some(

@@ -6,7 +6,7 @@ import { markNode, nodeList } from '../state/node-marks';
 import type { Outlook } from '../state/outlook/outlook';
 import type { Facts } from './facts';
 import { lostKeysOf } from './harm';
-import { absenceText } from './placement';
+import { absenceText, unique } from './placement';
 import { absenceOf, isReachable } from './reach';
 
 type Replicas = ReadonlyMap<string, readonly string[]>;
@@ -74,7 +74,12 @@ export function fillTexts(
         .filter((names) => names.every((name) => !isReachable(facts, name)))
         .flat()
     : [node];
-  return [count, waitText(facts, mechanism, blockers, node), servedText(facts, missing)];
+  const awaited = unique(blockers).sort();
+  const areEmpty = awaited[0] && awaited.every((name) => name !== node && emptied.includes(name));
+  const wait = areEmpty
+    ? `${mechanism} waits for ${nodeList(awaited)}, which will have no key to send.`
+    : waitText(facts, mechanism, blockers, node);
+  return [count, wait, servedText(facts, missing)];
 }
 
 /** Returns how many keys a removed node still stores, and what they wait for. */

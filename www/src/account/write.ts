@@ -165,7 +165,12 @@ function successText(facts: Facts, view: KeyView, write: OpView, copies: Copies)
     !responders.includes(name) &&
     !copies.nodes.includes(name) &&
     areSeparated(facts, write.coordinator ?? '', name);
-  const without = replicas.filter((name) => skipped.includes(name) || isAcross(name));
+  // Such a replica may have returned since, and have got the write from its hint.
+  const wasReplaced = (name: string): boolean =>
+    !responders.includes(name) && write.answers.some(({ stands_in_for }) => stands_in_for === name);
+  const without = replicas.filter(
+    (name) => skipped.includes(name) || isAcross(name) || wasReplaced(name),
+  );
   if (skipped.length > 0) return `${succeeded} without ${nodeList(without)}.`;
   const { node } = facts;
   const isBystander = node && isSpared(facts, view, write, copies);

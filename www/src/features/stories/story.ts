@@ -52,6 +52,8 @@ export interface Branch {
   depth: number;
   /** The visitor's commands, with their times. The scenario's script never has them. */
   moves: readonly ScriptEntry[];
+  /** Identifies the real run's actions up to the first move. */
+  inherited: readonly string[];
   /** The real story's requests that the what-if goes on with. */
   followed: readonly Followed[];
   /** What really became of the last of them, or else of the key. */

@@ -173,7 +173,7 @@ test('an erased replica that returns is refilled, and the account says by what',
 
 test('an account waits for a later write that is half way, and tells it apart', async () => {
   expect(await sequelOf('a current read', /reads/, kill('H', 'lose'), restart('H'))).toMatch(
-    /read returned “figs” .* A write has followed\. H, I and J store the newest .* Read repair updated H/,
+    /read returned “figs” .* A write has followed\. H, I and J store the newest .* Read repair had brought H an earlier version/,
   );
 });
 
@@ -292,7 +292,7 @@ test('what really happened does not repeat the account', async () => {
   await app.actions.act(kill('A'));
   const { text, reality } = stories.story.steps.at(-1);
   expect(plainText(text)).toMatch(/succeeded without E and F/);
-  expect(reality).toBe('The same, without the fault.');
+  expect(reality).toBe('The same.');
 });
 
 test('what really happened stays the same after a second fault', async () => {

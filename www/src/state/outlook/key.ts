@@ -4,15 +4,7 @@ import { INSTANT_MS, ROUNDING_MS } from '../../engine/actions';
 import type { Question } from '../../engine/protocol';
 import type { ChangeReason, KeyTrace, TracedChange, TracedRequest } from '../../engine/types';
 import { KeyHistory } from './key-history';
-import {
-  AHEAD_MS,
-  type Engine,
-  type Gap,
-  type Mechanism,
-  type Outlook,
-  type Recovery,
-  type Run,
-} from './outlook';
+import { AHEAD_MS, type Engine, type Gap, type Mechanism, type Outlook, type Run } from './outlook';
 
 /** No event marks when a repaired copy is on disk. A healthy disk takes less than this. */
 const SYNC_MS = 20;
@@ -71,20 +63,24 @@ export async function keyOutlook(
   const name = (node: number): string => run.nodeName(node);
   // What happened at the instant of the move belongs to the previous account.
   const fresh = moves.filter(({ at_ms }) => at_ms > now);
-  const recoveries = fresh
-    .filter(
-      ({ isGain, hint_for, reason }) => isGain && hint_for === null && MECHANISMS.includes(reason),
-    )
+  const gains = fresh.filter(
+    ({ isGain, hint_for, reason }) => isGain && hint_for === null && MECHANISMS.includes(reason),
+  );
+  const changed_ms = Math.max(now, ...ends, ...moves.map(({ at_ms }) => at_ms));
+  const rest_ms = pastWrites(trace, Math.max(changed_ms, durableAt(trace, gains)));
+  const stored = history.copiesAt(rest_ms).flatMap((copy) => copy.versions);
+  const isSuperseded = (old: number): boolean =>
+    stored.some((one) => history.has([one], old) && !history.has([old], one));
+  const recoveries = gains
     .map((change) => ({ ...change, peer: responderOf(history, change) ?? change.peer }))
-    .map(({ reason, node, peer, wasEmpty, at_ms }) => ({
+    .map(({ reason, node, peer, wasEmpty, versions: brought, at_ms }) => ({
       mechanism: reason as Mechanism,
       to: name(node),
       from: peer === null ? undefined : name(peer),
       wasEmpty,
+      isSuperseded: brought.every(isSuperseded),
       at_ms,
     }));
-  const changed_ms = Math.max(now, ...ends, ...moves.map(({ at_ms }) => at_ms));
-  const rest_ms = pastWrites(trace, Math.max(changed_ms, durableAt(trace, recoveries)));
   const hintsEndedBy = (cause: ChangeReason, changes: readonly TracedChange[]) =>
     changes.flatMap(({ node, hint_for, reason, versions }) =>
       hint_for !== null && reason === cause && versions.length === 0
@@ -118,7 +114,7 @@ function responderOf(history: KeyHistory, change: TracedChange): number | undefi
 }
 
 /** Returns when the repairs are on disk, so that a kill at rest cannot undo one, or else when the next request begins. */
-function durableAt({ requests, to_ms }: KeyTrace, recoveries: readonly Recovery[]): number {
+function durableAt({ requests, to_ms }: KeyTrace, recoveries: readonly TracedChange[]): number {
   const last_ms = Math.max(...recoveries.map(({ at_ms }) => at_ms));
   const next = requests.find(({ started_ms }) => started_ms > last_ms);
   return Math.min(last_ms + SYNC_MS, to_ms, (next?.started_ms ?? Infinity) - 2 * ROUNDING_MS);

@@ -39,6 +39,8 @@ export interface Recovery {
   from?: string;
   /** Whether it had no copy of the key before. */
   wasEmpty: boolean;
+  /** Whether all that it has brought is superseded once the picture is at rest. */
+  isSuperseded?: boolean;
   at_ms: number;
 }
 
