@@ -5,6 +5,7 @@ import { beforeAll, describe, expect, test } from 'vitest';
 import { ShopPanels } from '../../www/src/features/shop/panels';
 import { openedShop, QUIET_PAGE } from '../../www/src/features/shop/test-support';
 import { sentenceOf } from '../../www/src/features/shop/words';
+import { plainText } from '../../www/src/state/node-marks';
 import { EAST_CUT_OFF, kill, restart, traffic } from '../../www/src/state/shop.test-support';
 import { focusOf } from '../../www/src/ui/ring/focus';
 import { headline } from '../../www/src/ui/shop/health-words';
@@ -88,7 +89,7 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
       const said = async (act) => {
         await run(act);
         await pass(6_000);
-        return panels.prompt().text;
+        return plainText(panels.prompt().text);
       };
       expect(await said(() => form.proposeMerge({ key: 'config', versions: [] }))).toMatch(
         /^No node (stores|has reported a copy of) config\.$/,

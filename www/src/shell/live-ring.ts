@@ -37,7 +37,7 @@ export function openRing(
   const page = new LivePage(visit, host, {
     reopen,
     loadStress: () => import('../features/stress/page'),
-    connectShop: (shop, ui) => liveShop(shop, ui, host, speak),
+    connectShop: (shop, ring) => liveShop(shop, ring, host, speak),
     connectGossip: (ring, gossip, controls) => new GossipScreen(ring, gossip, controls),
     gossipStyles,
   });

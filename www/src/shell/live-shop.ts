@@ -4,16 +4,18 @@ import type { LitElement } from 'lit';
 import { ShopPanels, styles } from '../features/shop/panels';
 import { shopScreen } from '../features/shop/screen';
 import { LIVE_TICKS } from '../features/shop/ticks';
+import type { RunView } from '../state/run-store';
 import type { UiState } from '../state/ui-state';
 import { adopt } from '../ui/adopt';
 import type { Region } from '../ui/mode';
+import { withDiscs } from '../ui/node-tag';
 import type { ShopRing, ShopView } from '../ui/shop/shop-ring';
 import { strip } from './guide';
 import { Sheet } from './sheet';
 
 export function liveShop(
   ring: ShopRing,
-  ui: UiState,
+  { run, ui }: { run: RunView; ui: UiState },
   host: LitElement,
   announce: (sentence: string) => void,
 ): ShopView {
@@ -25,6 +27,7 @@ export function liveShop(
     changed,
     say: ui.say,
     announce,
+    withDiscs: (text) => withDiscs(run, text),
     recovery: () => ui.recovery,
   });
   const sheet = new Sheet(changed);

@@ -184,9 +184,9 @@ export class Parts {
     void host.updateComplete.then(() => reveal(host.renderRoot.querySelector('.because')));
     const first = why?.sentences[0] ?? why?.story?.steps.at(-1);
     announcer.say(
-      [plainText(why?.account?.text ?? ''), first?.text ?? 'No event explains this yet.']
-        .join(' ')
-        .trim(),
+      plainText(
+        `${why?.account?.text ?? ''} ${first?.text ?? 'No event explains this yet.'}`,
+      ).trim(),
     );
   }
 

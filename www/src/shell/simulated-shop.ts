@@ -13,6 +13,7 @@ import { compareDesigns, openShop, replay } from '../state/shop-runs';
 import { toDemonstration } from '../state/teaching';
 import { placeLink } from '../ui/header';
 import { KeyForm } from '../ui/key-form/key-form';
+import { withDiscs } from '../ui/node-tag';
 import type { Offer } from '../ui/shop/health-panel';
 import { situationOf } from '../ui/shop/health-situation';
 import { gossipOffer } from '../ui/shop/offers';
@@ -116,6 +117,7 @@ export function simulatedShop(
     changed: () => ui.changed(),
     say: (notice) => ui.say(notice),
     announce,
+    withDiscs: (text) => withDiscs(run, text),
     recovery: () => ui.recovery,
   };
   const own = new ShopPanels(ring, {

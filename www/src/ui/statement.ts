@@ -8,11 +8,11 @@ export const sentencesOf = (text: string): string[] => text.match(/\S.*?(?:[.?](
  * A running count follows a colon, as in "Hints left: 12." It is kept from the translator, which
  * would otherwise restart on the whole caption at each change.
  */
-export function statement(text: string): TemplateResult[] {
+export function statement(text: string, draw = (part: string): unknown => part): TemplateResult[] {
   return sentencesOf(text).map((sentence) => {
     const [, label, counts] = /^(.*?:) (\d.*)$/.exec(sentence) ?? [];
     return counts
-      ? html`<span>${label}</span> <span translate="no">${counts}</span> `
-      : html`<span>${sentence}</span> `;
+      ? html`<span>${draw(label ?? '')}</span> <span translate="no">${draw(counts)}</span> `
+      : html`<span>${draw(sentence)}</span> `;
   });
 }

@@ -147,7 +147,7 @@ export class ShopPanels {
     const hasBars =
       this.page.isOnlyRush() && situation && isUnderLoad(situation.report, situation.incident);
     return html`${hasBars ? servedBars(situation.report) : nothing}<section class="shop-caption" aria-label="Things to try" tabindex="-1">
-      <p data-testid="sentence" data-announce="running">${statement(text)}</p> ${this.page.isWatching() ? nothing : controls}</section>`;
+      <p data-testid="sentence" data-announce="running">${statement(text, this.page.withDiscs)}</p> ${this.page.isWatching() ? nothing : controls}</section>`;
   }
 
   #taskMenu(situation: ShopSituation): TemplateResult {

@@ -3,6 +3,7 @@
 import { expect } from 'vitest';
 // biome-ignore lint/style/noRestrictedImports: the shell connects the shop to the simulator.
 import { simulatedRing } from '../../shell/simulated-shop';
+import { plainText } from '../../state/node-marks';
 import { pausedShop } from '../../state/paused-shop.test-support';
 import type { Config } from '../../state/shop/scenario';
 import type { ShopPage, ShopSituation } from '../../ui/shop/shop-ring';
@@ -14,6 +15,7 @@ export const QUIET_PAGE: ShopPage = {
   changed() {},
   say: (notice) => expect.fail(String(notice)),
   announce() {},
+  withDiscs: plainText,
 };
 
 export async function openedShop(settings: Config = {}) {

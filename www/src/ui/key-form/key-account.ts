@@ -1,7 +1,7 @@
 /** The shop's sentence while the form for a visitor's key is open. */
 
 import { keyError } from '../../../shared/key';
-import { accountOf } from '../../account/account';
+import { markedAccountOf } from '../../account/account';
 import type { Facts } from '../../account/facts';
 import type { OpView } from '../../engine/types';
 import { isShopCart } from '../../state/shop/scenario';
@@ -14,14 +14,14 @@ function isOutdated({ snap }: Facts, { kind, key, started_ms, latency_ms }: OpVi
   return isShopCart(key) || snap.actions.some(({ from_ms }) => from_ms > started_ms + latency_ms);
 }
 
-/** Gives the account of the latest request for a key, or else of its copies. */
+/** Gives the marked account of the latest request for a key, or else of its copies. */
 export function ownKeyAccount(key: string, facts: Facts | undefined): string {
   if (keyError(key)) return 'Type a key to see which nodes store it.';
   if (facts?.view?.key !== key) return 'Asking the nodes what they store of this key…';
   const latest = facts.requests.find((op) => op.key === key);
   const isOwn = latest?.client === CLIENTS[0];
   const request = latest && !isOutdated(facts, latest) ? latest : undefined;
-  return accountOf({
+  return markedAccountOf({
     ...facts,
     keyName: visible(facts.keyName),
     request: request && isOwn ? { ...request, client: 'You' } : request,

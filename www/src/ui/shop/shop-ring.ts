@@ -152,5 +152,7 @@ export interface ShopPage {
   say(notice: unknown): void;
   /** Passes a sentence to screen readers. */
   announce(sentence: string): void;
+  /** Draws the marked nodes of a sentence. */
+  withDiscs(text: string): unknown;
   recovery?(): RecoveryPlayer | null;
 }
