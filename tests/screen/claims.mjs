@@ -178,8 +178,17 @@ const CLAIMS = {
   'all-keys': (truth) => truth.key === '',
 };
 
+const REPAIR =
+  /(?:Read repair|Anti-entropy|A transfer) (?:updated|refilled|reached) ([^.]+?)(?: from [^.]+)?\.(?= |$)/g;
+
 /** Returns what is false about a statement of the narrator, or nothing. */
-export function falsehoodOf(truth, statement, text) {
+export function falsehoodOf(truth, statement, whole) {
+  const repairs = statement.repaired ? [...whole.matchAll(REPAIR)] : [];
+  const text = statement.repaired ? whole.replace(REPAIR, '').replace(/ +/g, ' ').trim() : whole;
+  // One moment shows only the result. `held-story.test.mjs` checks the mechanism and the source.
+  const hasCopy = (name) => !isUp(truth)(name) || versionsOn(truth.nodes[name]).length > 0;
+  if (!repairs.every(([, names]) => names.split(/, | and /).every(hasCopy)))
+    return `the narrator says ${whole}`;
   if (statement.is === 'account') {
     const flaws = flawsOfAccount(truth, statement.facts, text);
     return flaws[0] && `the narrator says ${text} (${flaws.join('; ')})`;

@@ -1,4 +1,4 @@
-// Kills each real node after each hop of a held request, and the same node in the simulator.
+// Kills each real node during each hop of a held request, and the same node in the simulator.
 
 import { beforeAll, expect, test } from 'vitest';
 import { KILLS, REQUESTS, simulate } from '../e2e/support/simulated-kill';
@@ -8,7 +8,7 @@ import { flawsOfAccount } from './witness.mjs';
 
 beforeAll(loadModule);
 
-const SAMPLE = ['put A 0', 'put A 1', 'put A 2', 'put B 0', 'put C 1', 'get A 1', 'get B 0'];
+const SAMPLE = ['put A 0', 'put A 2', 'put B 0', 'put C 1', 'get A 1', 'get B 0'];
 const isInSample = ({ kind, node, hops }) => SAMPLE.includes(`${kind} ${node} ${hops}`);
 
 test.each(ALL ? KILLS : KILLS.filter(isInSample))(
@@ -18,16 +18,18 @@ test.each(ALL ? KILLS : KILLS.filter(isInSample))(
       if (kind === 'get') await one.press();
       const read = { do: 'read', command: { get: REQUESTS.get } };
       const op = await pauseAfter(one, hops, kind === 'get' ? read : undefined);
+      const paused = one.ring.held.phase;
       expect(await one.run('kill', () => one.commands.fault(node, 'kill'))).toBeUndefined();
       expect(one.world.machine(node).isRunning).toBe(false);
       const phases = await finish(one);
 
       const real = { outcome: op.outcome, holders: holdersOf(one, 'milk') };
       expect(real).toEqual(simulate({ kind, node, hops }));
-      const isUnanswered = node === 'A' && hops < 2;
+      const isUnanswered = node === 'A';
       expect(op.outcome).toBe(isUnanswered ? 'timeout' : 'ok');
       expect(phases.some(({ is }) => is === 'skipping')).toBe(isUnanswered);
-      const senders = phases.flatMap(({ flights = [] }) => flights.map(({ from }) => from));
+      const later = phases.filter((phase) => phase !== paused);
+      const senders = later.flatMap(({ flights = [] }) => flights.map(({ from }) => from));
       expect(senders).not.toContain(one.world.machine(node).id);
 
       // The account is true at once, because it has not waited for a replay.

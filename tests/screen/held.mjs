@@ -1,4 +1,4 @@
-// A visitor who presses a request button of the live ring, and stops the request between two hops.
+// A visitor who presses a request button of the live ring, and stops the request on its way.
 
 import { expect } from 'vitest';
 import { perform } from '../../www/src/features/live/narration';
@@ -25,6 +25,13 @@ export async function pauseAfter(one, hops, action = one.narration().action) {
   return ring.held.op;
 }
 
+/** Presses Next hop, and waits until the request is paused again. */
+export async function nextHop(one) {
+  const { held } = one.ring;
+  await one.run('next hop', () => held.nextHop());
+  expect(await one.world.scheduler.until(() => held.isPaused, 30_000, 10)).toBe(true);
+}
+
 /** Lets the request go on to its end. Returns the phases that it went through. */
 export async function finish(one) {
   const { held } = one.ring;
@@ -44,6 +51,11 @@ export function holdersOf({ world }, value) {
       .filter(({ versions }) => versions.some(({ version }) => version.value === value))
       .map(({ hint_for }) => machine.name + (hint_for === null ? '' : ` for ${nameOf(hint_for)}`));
   return world.machines.flatMap(copiesOn).sort();
+}
+
+export function arrowsOf({ ring }, flights = ring.held.flights) {
+  const name = (id) => ring.reports.names.get(id);
+  return flights.map(({ from, to, isLost }) => name(from) + (isLost ? '✕' : '→') + name(to)).sort();
 }
 
 /** The running nodes whose clocks stand still. */

@@ -2,11 +2,25 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { LEASE_MS, QUEUE_MAX } from '../../www/src/engine/peer/hold';
+import { duringHold } from '../../www/src/features/live/hold-words';
 import { perform, writeLive } from '../../www/src/features/live/narration';
-import { UNATTENDED_MS } from '../../www/src/live/acting/held-request';
+import { killedWriteText } from '../../www/src/features/live/what-if';
+import { UNATTENDED_MS } from '../../www/src/live/acting/hold-pace';
+import { FLIGHT_MS } from '../../www/src/live/observing/replay';
+import { plainText } from '../../www/src/state/node-marks';
 import { clientLabels } from '../../www/src/ui/ring/labels';
 import { loadModule } from '../stack/world.mjs';
-import { ALL, caption, finish, holdersOf, pauseAfter, stopped, withCart } from './held.mjs';
+import {
+  ALL,
+  arrowsOf,
+  caption,
+  finish,
+  holdersOf,
+  nextHop,
+  pauseAfter,
+  stopped,
+  withCart,
+} from './held.mjs';
 import { expectNothingLost, shown, withShop } from './shop.mjs';
 import { CART, settingsOf, withVisit } from './visit.mjs';
 
@@ -20,11 +34,6 @@ const suspicions = ({ ring }) =>
 const cards = ({ ring: { run } }) => run.snap.key.holders.map(({ node }) => run.nodeName(node));
 const annsCard = ({ ring }) => clientLabels(ring.run.snap.ops, true)[0].lines.at(-1).text;
 
-function arrowsOf({ ring }, flights) {
-  const name = (id) => ring.reports.names.get(id);
-  return flights.map(({ from, to, isLost }) => name(from) + (isLost ? '✕' : '→') + name(to)).sort();
-}
-
 test('a write is drawn as it happens, and shows no latency', () =>
   withCart(async (one) => {
     const { ring, world } = one;
@@ -35,8 +44,7 @@ test('a write is drawn as it happens, and shows no latency', () =>
     await one.run('continue', () => ring.held.setPaused(false));
     await world.scheduler.until(() => ring.held.hops === 1, 5_000, 10);
     expect(arrowsOf(one, ring.held.flights)).toEqual(['A→B', 'A→C']);
-    // The packets have arrived, and the cards wait for the arrows.
-    expect([holdersOf(one, 'milk'), cards(one)]).toEqual([[...'ABC'], ['A']]);
+    expect([holdersOf(one, 'milk'), cards(one)]).toEqual([['A'], ['A']]);
     expect([op.outcome, annsCard(one)]).toEqual(['pending', 'Saving…']);
 
     const hops = (await finish(one)).flatMap(({ flights }) => (flights ? [flights] : []));
@@ -67,6 +75,10 @@ test('an isolated replica loses its packet, and time runs until a fallback node 
     await pauseAfter(one, 0);
     await one.run('isolate', () => one.commands.partition(['B'], [...'ACDEF']));
     const phases = await finish(one);
+    const waiting = { ...one.ring.held, phase: phases.find(({ skippedMs }) => skippedMs) };
+    expect(plainText(duringHold({ holding: waiting, reports: one.ring.reports }, ''))).toMatch(
+      /^A has waited \d+ ms for B, and has had no response\.$/,
+    );
     const shown = phases.flatMap(({ flights, skippedMs }) =>
       flights ? arrowsOf(one, flights).join() : skippedMs ? 'time runs' : [],
     );
@@ -144,34 +156,130 @@ test('a node that restarts during a hold starts held, and gossip is dated rightl
     for (const { at_ms } of heard) expect(at_ms - since).toBeGreaterThan(0);
   }));
 
+test('after Next hop, two kills hit one picture: only the receiver’s death loses a message', () =>
+  withCart(async (one) => {
+    const { ring, commands, world } = one;
+    const op = await pauseAfter(one, 0);
+    await nextHop(one);
+    const { now } = ring.held;
+    expect([arrowsOf(one), now - ring.held.flights[0].sentAt]).toEqual([
+      ['A→B', 'A→C'],
+      FLIGHT_MS / 2,
+    ]);
+    for (const node of 'AB') await one.run('kill', () => commands.fault(node, 'kill'));
+    await world.scheduler.pass(5_000);
+    expect([ring.held.isPaused, ring.held.now, arrowsOf(one)]).toEqual([true, now, ['A→C', 'A✕B']]);
+    expect(holdersOf(one, 'milk')).toEqual(['A']);
+    await nextHop(one);
+    expect(arrowsOf(one)).toEqual(['C✕A']);
+    await finish(one);
+    expect([op.outcome, holdersOf(one, 'milk'), ring.ui.notice]).toEqual([
+      'timeout',
+      ['A', 'C'],
+      '',
+    ]);
+  }));
+
+test('each fault gives the clocks their whole time again', () =>
+  withCart(async (one) => {
+    const { ring, commands, world } = one;
+    await pauseAfter(one, 0);
+    await one.run('kill', () => commands.fault('A', 'kill'));
+    // The clocks have run for as long as they may, and found nothing to do.
+    await world.scheduler.until(() => ring.held.phase.is === 'skipping', 30_000, 10);
+    const { heldMs } = ring.held;
+    const since = performance.now();
+    await one.run('restart', () => commands.restart('A'));
+    await world.scheduler.until(() => ring.held.phase.is === 'skipping', 30_000, 10);
+    const ranMs = performance.now() - since - (ring.held.heldMs - heldMs);
+    expect(ranMs).toBeGreaterThan(1_000);
+  }));
+
+test('if a hold ends early while its coordinator is dead, the request still times out', () =>
+  withCart(async (one) => {
+    const op = await pauseAfter(one, 0);
+    await one.run('kill', () => one.commands.fault('A', 'kill'));
+    await one.run('end', () => one.ring.held.end('gossip'));
+    await one.world.scheduler.pass(16_000);
+    expect([op.outcome, annsCard(one)]).toEqual(['timeout', '✕ Timed out']);
+  }));
+
+test.each([1_000, 60_000])('a hidden pause lasts, with a timer every %i ms', (everyMs) =>
+  withCart(async (one) => {
+    const { ring, world, thread } = one;
+    const op = await pauseAfter(one, 2);
+    document.hidden = true;
+    for (let ms = 0; ms < 180_000; ms += everyMs) {
+      thread.pause();
+      await world.scheduler.pass(everyMs * 0.99);
+      thread.resume();
+      await world.scheduler.pass(everyMs * 0.01);
+    }
+    document.hidden = false;
+    expect([ring.held.isOver, stopped(one)]).toEqual([false, NODES]);
+    if (everyMs === 1_000) await one.run('kill', () => one.commands.fault('A', 'kill'));
+    await finish(one);
+    expect([op.outcome, ring.ui.notice]).toEqual([everyMs === 1_000 ? 'timeout' : 'ok', '']);
+    expect(holdersOf(one, 'milk')).toEqual([...'ABC']);
+  }),
+);
+
+test('after the whole browser was frozen for 75 seconds, the card and the caption agree', () =>
+  withCart(async (one) => {
+    const { scheduler } = one.world;
+    const op = await pauseAfter(one, 1);
+    for (const thread of scheduler.threads) thread.pause();
+    await scheduler.pass(75_000);
+    for (const thread of scheduler.threads) thread.resume();
+    await scheduler.pass(5_000);
+    await finish(one);
+    await scheduler.pass(20_000);
+    expect([op.outcome, annsCard(one)]).toEqual(['ok', '✓ Saved']);
+    expect(caption(one)).toMatch(/^A, B and C each store a replica/);
+  }));
+
+/** Each begins with the words of the notice. */
 const ENDINGS = {
-  'leaving Ann’s cart': (one) => one.run('leave', () => one.ring.follow({ kind: 'shop' })),
-  'two minutes without a press': async (one) => {
+  'The shop needs running nodes': (one) =>
+    one.run('leave', () => one.ring.follow({ kind: 'shop' })),
+  'Nothing was pressed for ten minutes': async (one) => {
     const { world, ring } = one;
     await world.scheduler.pass(5_000);
-    // A press starts the two minutes again.
+    // A press starts the ten minutes again.
     await one.run('pause', () => ring.held.setPaused(true));
+    // A hidden page does not poll.
+    document.hidden = true;
     await world.scheduler.pass(UNATTENDED_MS - 1_000);
+    document.hidden = false;
     expect(ring.held.isOver).toBe(false);
     await world.scheduler.pass(1_000);
-    expect(ring.ui.notice).toMatch(/^Nothing was pressed for two minutes/);
   },
-  'the form': (one) => one.run('form', () => one.form.send('put', 'other', 'tea')),
-  'the form, for the same key': (one) => one.run('form', () => one.form.send('get', CART, '')),
-  'a new node': (one) => one.run('add', () => one.commands.addNode()),
-  'a node from elsewhere': async ({ world, ring }) => {
+  'The picture has turned to another key': (one) => one.run('show', () => one.ring.show('other')),
+  'Another request was sent': (one) => one.run('form', () => one.form.send('get', CART, '')),
+  'A node is being removed': (one) => one.run('remove', () => one.commands.remove('E')),
+  'This tab is starting the nodes of another': (one) =>
+    one.run('adopt', () => one.commands.adopt([])),
+  'A node is being added': (one) => one.run('add', () => one.commands.addNode()),
+  'Another tab or node has contacted the ring: a node': async ({ world }) => {
     void world.addWorker({ config: world.config });
     await world.scheduler.pass(500);
-    expect(ring.ui.notice).toMatch(/^Another tab or node has contacted the ring/);
   },
-  'an observer from elsewhere': ({ world }) => world.openPage(),
-  'a page that goes silent': async (one) => {
+  'Another tab or node has contacted the ring: an observer': ({ world }) => world.openPage(),
+  'The browser has suspended or slowed this page': async (one) => {
     one.thread.pause();
     await one.world.scheduler.pass(LEASE_MS + 100);
     expect(stopped(one)).toEqual([]);
     one.thread.resume();
   },
-  'a full queue': async ({ world }) => {
+  'A node was too slow to be held': async (one) => {
+    const { world, ring } = one;
+    const { disk } = world.machine('B');
+    disk.stall();
+    await one.run('continue', () => ring.held.setPaused(false));
+    await world.scheduler.until(() => ring.held.isOver, 30_000);
+    disk.resume();
+  },
+  'Too many messages were waiting': async ({ world }) => {
     const how = { context: '', r: 0, w: 0, timeoutMs: 0 };
     for (let i = 0; i <= QUEUE_MAX / 2; i++) {
       void world.machine('A').inspect((host) => host.get(Buffer.from(CART), how));
@@ -180,7 +288,7 @@ const ENDINGS = {
   },
 };
 
-test.each(Object.keys(ENDINGS))('%s ends a hold, and nothing is lost', (ending) =>
+test.each(Object.keys(ENDINGS))('a hold ends, loses nothing, and says “%s”', (ending) =>
   withCart(async (one) => {
     const { ring, commands, world } = one;
     const request = async (form) => {
@@ -197,9 +305,12 @@ test.each(Object.keys(ENDINGS))('%s ends a hold, and nothing is lost', (ending) 
     await world.scheduler.pass(4_000);
     await one.run('show', () => perform(ring, commands, { do: 'show-cart' }));
     const op = await pauseAfter(one, 1);
+    const notices = new Set();
+    ring.ui.on('change', () => notices.add(ring.ui.notice));
     await ENDINGS[ending](one);
     await world.scheduler.pass(500);
     expect([ring.held.isOver, stopped(one), op.outcome]).toEqual([true, [], 'ok']);
+    expect([...notices]).toContain(`${ending.split(':')[0]}, so the request went on in real time.`);
 
     await request({ kind: 'put', key: 'after', value: 'figs' });
     for (const [key, value] of Object.entries({ before: 'jam', [CART]: 'milk', after: 'figs' })) {
@@ -213,8 +324,27 @@ test('a ring that another page watches is not held', () =>
   withCart(async (one) => {
     await one.world.openPage();
     await one.press();
-    expect([one.ring.held.op, one.ring.ui.notice, stopped(one)]).toEqual([undefined, '', []]);
+    expect([one.ring.held.op, stopped(one)]).toEqual([undefined, []]);
+    expect(one.ring.ui.notice).toMatch(/^Another tab is watching this ring, so .* a recording/);
     expect(one.ring.client.requests[0].outcome).toBe('ok');
+  }));
+
+test('a ring with a starting node is not held, and an error ends a hold', () =>
+  withCart(async (one) => {
+    const { ring, commands, world } = one;
+    const send = (clock) => commands.request({ kind: 'get', key: CART, via: 'A' }, clock);
+    await one.run('kill', () => commands.fault('E', 'kill'));
+    const { disk } = world.machine('E');
+    const load = () => new Promise((resolve) => setTimeout(resolve, 1_000, disk.bytes));
+    Object.assign(disk, { load });
+    await one.run('restart', () => commands.restart('E'));
+    await one.run('hold', () => ring.hold(send));
+    expect(ring.ui.notice).toMatch(/^A node is still starting, so the request cannot be held/);
+
+    await world.scheduler.pass(5_000);
+    const error = await one.run('hold', () => ring.hold(() => commands.request({ key: '' })));
+    expect([error?.message, stopped(one)]).toEqual([expect.stringContaining('key'), []]);
+    expect(ring.held.phase.reason).toBe('error');
   }));
 
 test('a tab’s own ring is not held once a node from elsewhere has joined it', () =>
@@ -245,8 +375,9 @@ test('the shoppers wait for the shop’s live write, whose coordinator is killed
     const { ring, commands, world } = one;
     await shown(one, 'Kill E');
     void one.thread.run(() => writeLive(ring, commands));
-    await world.scheduler.until(() => ring.held?.hops === 1, 10_000, 10);
-    await one.run('pause', () => ring.held.setPaused(true));
+    await world.scheduler.pass(5_000);
+    expect([ring.held.hops, ring.held.isPaused]).toEqual([0, true]);
+    await nextHop(one);
     const { op } = ring.held;
     const before = ring.outcomes.counts;
     await world.scheduler.pass(60_000);
@@ -260,6 +391,7 @@ test('the shoppers wait for the shop’s live write, whose coordinator is killed
       ),
     );
     expect(holdersOf(one, 'milk')).toHaveLength(3);
+    expect(killedWriteText(ring)).toBe(`With ${op.via} killed, Ann’s write timed out.`);
 
     await one.run('back', () => ring.follow({ kind: 'shop' }));
     await world.scheduler.pass(10_000);

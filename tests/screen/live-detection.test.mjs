@@ -50,6 +50,7 @@ class Watcher {
   /** What the page has shown since the latest press. */
   frames = [];
   #falseSince;
+  #notedPhase;
   #notedAt = 0;
   /** Each node's suspicions at the latest look. */
   #suspicions = {};
@@ -109,7 +110,11 @@ class Watcher {
   #noteHints() {
     const { one, arrived } = this;
     const latest = arrived.findLast(({ kind }) => kind === 'store');
-    if (!(this.#notedAt < latest?.at + 2 * STEP_MS)) return;
+    // A held node handles a write when its arrow lands, and the next phase then begins.
+    const phase = one.ring.holding?.phase;
+    const isNewPhase = phase && phase !== this.#notedPhase;
+    this.#notedPhase = phase;
+    if (!isNewPhase && !(this.#notedAt < latest?.at + 2 * STEP_MS)) return;
     this.#notedAt = one.world.scheduler.now;
     for (const copy of holdersOf(one, one.ring.client.requests[0].value)) this.hints.add(copy);
   }

@@ -67,7 +67,8 @@ function verdictOn({ run }, moved_ms, request, text) {
   return { witness, flaws: text ? accountFlaws(witness, text) : [] };
 }
 
-async function firstMinute(presses, during_ms) {
+/** `command` replaces the press during which the run is paused. */
+async function firstMinute(presses, during_ms, command) {
   const app = await openApp();
   const { run, ui, actions, session, playback } = app;
   const ahead = new CartOutlook(app, () => actions.issuer);
@@ -81,7 +82,10 @@ async function firstMinute(presses, during_ms) {
   ui.select({ tab: 'key', key: CART });
   await session.pull();
   for (let i = 0; i < presses; i++) await press().then(settle);
-  if (during_ms) await press().then(() => playback.seek(run.frame.now + Number(during_ms)));
+  if (during_ms) {
+    await (command ? actions.actAtOnce([command]) : press());
+    await playback.seek(run.frame.now + Number(during_ms));
+  }
   const move = async (words) => {
     await (words === 'press' ? press() : actions.actAtOnce([commandOf(app, words)]));
     const moved_ms = run.frame.now;
@@ -92,6 +96,19 @@ async function firstMinute(presses, during_ms) {
     return { lines: [text], ...verdictOn(app, moved_ms, statement.facts?.request?.id, account) };
   };
   return { app, move };
+}
+
+/** Makes a move during the first minute's first write, or during a read of it. */
+export async function firstMinuteDuring(kind, ms, words) {
+  const read = { get: { as: 'ann-2', key: CART, via: 'A' } };
+  const { app, move } = await (kind === 'read' ? firstMinute(1, ms, read) : firstMinute(0, ms));
+  const [text] = (await move(words)).lines;
+  const { ops, state } = app.run.snap;
+  const holders = Object.entries(state.nodes).flatMap(([name, { keys, hints }]) => [
+    ...(keys[CART]?.length ? [name] : []),
+    ...hints.map((hint) => `${name} for ${hint.for}`),
+  ]);
+  return { outcome: ops[0].outcome, holders: holders.sort(), text };
 }
 
 async function partitionFigure(presses) {

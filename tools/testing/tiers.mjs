@@ -140,6 +140,7 @@ export const TIERS = {
       spec('real-rings/live-frame'),
       spec('real-rings/live-hold', 'a coordinator that is killed'),
       spec('real-rings/live-hold', 'a script goes on'),
+      spec('real-rings/live-hold', 'one pause outlasts'),
       spec('real-rings/live-recording', 'on workerd and workers'),
       spec('real-rings/live-shop', 'the shop goes on'),
       spec('real-rings/live-shop', 'light their arcs'),

@@ -250,7 +250,7 @@ test('the first minute’s last screen kills A during a write', async ({ page })
   for (const size of [{ width: 667, height: 375 }, ...LOW_PHONES]) {
     await page.setViewportSize(size);
     await expectReadable(page.getByTestId('caption'));
-    for (const way of await page.locator('.paths > *').all()) await expectReadable(way);
+    for (const way of await page.locator('.paths > :visible').all()) await expectReadable(way);
   }
   await duringWrite(invitation, 5, 'Space');
   await expect(ring.node('A')).toHaveAccessibleName(/, up,/);

@@ -1,4 +1,4 @@
-/** Kills each worker after each hop of a request. `tests/screen/held-kills.test.mjs` also reads the dead node's journal. */
+/** Kills each worker during each hop of a request. `tests/screen/held-kills.test.mjs` also reads the dead node's journal. */
 
 import { expect, test } from '@playwright/test';
 import { heldNote, pauseAfter } from '../support/held';
@@ -8,7 +8,7 @@ import { KILLS, simulate } from '../support/simulated-kill';
 for (const kill of KILLS) {
   const { kind, node, hops } = kill;
 
-  test(`a ${kind} ends as simulated if ${node} is killed after hop ${hops}`, async ({ page }) => {
+  test(`a ${kind} ends as simulated if ${node} is killed at hop ${hops}`, async ({ page }) => {
     const live = await Live.open(page);
     if (kind === 'get') {
       await live.press('Add milk');

@@ -1,7 +1,6 @@
 /** A visitor holds real workers in the middle of a request, with real input and animations on. */
 
-import { expect, test } from '@playwright/test';
-import type { Playground } from '../../../www/src/shell/public';
+import { expect, type Page, test } from '@playwright/test';
 import { expectLegible } from '../support/drawing';
 import { heldNote, pauseAfter } from '../support/held';
 import { CART, Live, SLOW } from '../support/live';
@@ -16,23 +15,12 @@ const PAUSE_MS = 90_000;
 const suspects = async (live: Live) =>
   Object.values((await live.state()).nodes).flatMap((node) => node.suspects);
 
-/** Runs in the page. Resolves once so many workers store the key. */
-async function storedOn(element: Element, [key, count]: readonly [string, number]): Promise<void> {
-  const { playground } = element as unknown as { playground: Playground };
-  for (;;) {
-    const { nodes } = await playground.state();
-    if (Object.values(nodes).filter(({ keys }) => keys[key]?.length).length >= count) return;
-  }
-}
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true });
 
-/** Opens the coordinator's menu while its messages are drawn. Their answers leave two seconds later. */
-async function openMenuInFlight(live: Live, coordinator: string): Promise<void> {
-  const { page } = live;
-  await live.node(coordinator).locator('.disc').hover();
-  await page.locator('dynamo-playground').evaluate(storedOn, [CART, 3] as const);
-  await page.mouse.down();
-  await page.mouse.up();
-  await expect(page.locator('.node-menu')).toBeVisible();
+async function nextHop(live: Live): Promise<void> {
+  await button(live.page, 'Next hop').click();
+  await expect(live.main).toHaveText('Pause');
+  await expect(live.main).toHaveText('Continue', SLOW);
 }
 
 test('a coordinator that is killed in the middle of a write leaves a timeout, and two copies', async ({
@@ -40,14 +28,16 @@ test('a coordinator that is killed in the middle of a write leaves a timeout, an
 }) => {
   await page.setViewportSize({ width: 390, height: 664 });
   const live = await Live.open(page);
-  await live.press('Add milk');
-  await openMenuInFlight(live, 'A');
-  await page.waitForTimeout(5_000);
-  await expect(heldNote(page)).toBeVisible();
-  await expect(live.main).toHaveText('Pause');
+  await pauseAfter(live, 'Add milk', 0);
+  await nextHop(live);
+  expect(await live.stored(CART)).toEqual({ A: 'milk' });
+  await nextHop(live);
+  await live.node('A').click();
   await expectLegible(page, 'held-menu');
   await expect(live.label('Ann')).toHaveAccessibleName(/Saving…/);
-  await page.getByRole('button', { name: 'Kill A' }).click();
+  await button(page, 'Kill A').click();
+  await expect(live.node('A')).not.toHaveAccessibleName(/^Node A, up/, SLOW);
+  await live.press('Continue');
   await expect(live.caption).toContainText('Skipping', SLOW);
 
   await expect(live.caption).toContainText(/Ann’s write timed out\. Yet A, B and C store it/, SLOW);
@@ -56,7 +46,69 @@ test('a coordinator that is killed in the middle of a write leaves a timeout, an
   expect(await live.stored(CART)).toEqual({ B: 'milk', C: 'milk' });
   await expectLegible(page, 'held-timeout');
   await live.press('Read the cart');
-  await expect(live.label('Ann')).toHaveAccessibleName(/milk.*✓ Read$/, SLOW);
+  await expect(live.caption).toContainText('So Ann’s write took effect', SLOW);
+  await button(page, 'Restart A').click();
+  await live.expectCopies(ALL_MILK);
+});
+
+test('a kill before the messages leave hides the write, until a repair that is named', async ({
+  page,
+}) => {
+  const live = await Live.open(page);
+  await pauseAfter(live, 'Add milk', 0);
+  await expect(live.caption).toContainText('its messages have not left');
+  await live.choose('A', 'Kill A');
+  await live.press('Read the cart');
+  await expect(live.caption).toContainText('The read did not find Ann’s write', SLOW);
+  await button(page, 'Restart A').click();
+  await expect(live.caption).toContainText('Anti-entropy updated B and C from A', {
+    timeout: 180_000,
+  });
+  await live.press('Read the cart');
+  await expect(live.caption).toContainText('So Ann’s write took effect', SLOW);
+});
+
+test('one pause outlasts a hidden page, a question, a node’s details and two kills', async ({
+  page,
+}) => {
+  const live = await Live.open(page);
+  await pauseAfter(live, 'Add milk', 0);
+  await nextHop(live);
+  await page.evaluate(() => {
+    // A headless browser hides no page.
+    Object.defineProperty(document, 'hidden', { value: true, configurable: true });
+    document.dispatchEvent(new Event('visibilitychange'));
+    Reflect.deleteProperty(document, 'hidden');
+  });
+  await live.choose('E', 'Remove from the ring');
+  await expect(live.main).toHaveText('Remove E');
+  await button(page, 'Cancel').click();
+  await live.choose('A', 'Details');
+  const details = page.getByRole('dialog', { name: 'Node A' });
+  await expect(details).toContainText(/a worker in this tab.*1 key and 0 hints/s);
+  await expect(details).toContainText(/BroadcastChannel\s+B, C, D, E, F.*replica\s+.*A:1.*milk/s);
+  await button(page, 'Close').click();
+  for (const node of 'AB') {
+    await live.choose(node, `Kill ${node}`);
+    await expect(live.node(node)).not.toHaveAccessibleName(/^Node ., up/, SLOW);
+  }
+  await expect(heldNote(page)).toBeVisible();
+  await live.press('Continue');
+  await expect(live.caption).toContainText('timed out. Yet A and C store it', SLOW);
+  expect(await live.stored(CART)).toEqual({ C: 'milk' });
+});
+
+test('buttons alone lead from the first screen to a real timeout', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 664 });
+  await page.goto('/');
+  const live = new Live(page);
+  const labels = ['Add milk', 'Kill C', 'Add eggs', 'Kill B too', 'Add jam', 'Restart both'];
+  for (const label of labels) await button(page, label).click();
+  await page.getByRole('link', { name: 'Try it on real nodes' }).click();
+  await button(page, 'What if A dies during a write?').click();
+  await expect(live.caption).toContainText(/Ann’s write timed out\. Yet A, B and C store it/, SLOW);
+  await expect(live.caption).toBeInViewport({ ratio: 0.99 });
+  await expect(live.main).toBeInViewport();
 });
 
 test('Space pauses a request, and a clicker continues it', async ({ page }) => {
@@ -164,15 +216,21 @@ test('the recording of a handoff has Pause too', async ({ page }) => {
   await live.expectCopies(ALL_MILK);
 });
 
+/** A reload leaves nobody to tell. */
+const NOTICES: Record<string, string> = {
+  'a script’s command': 'A script has sent a command',
+  'following gossip': 'Gossip needs running clocks',
+  'the stress test': 'The stress test was opened',
+  'a second tab': 'Another tab or node has contacted the ring',
+};
+
 const ENDINGS: Record<string, (live: Live) => Promise<unknown>> = {
   'a script’s command': (live) => live.command({ reconnect: {} }),
-  'hiding the page': ({ page }) =>
-    page.evaluate(() => {
-      // A headless browser hides no page.
-      Object.defineProperty(document, 'hidden', { value: true, configurable: true });
-      document.dispatchEvent(new Event('visibilitychange'));
-      Reflect.deleteProperty(document, 'hidden');
-    }),
+  'the stress test': async ({ page }) => {
+    await button(page, 'Stress test').click();
+    await page.locator('.views summary').click();
+    await page.getByRole('button', { name: /^Ann’s cart/ }).click();
+  },
   'following gossip': async ({ page }) => {
     await page.getByRole('button', { name: 'Follow gossip' }).click();
     await expect(page.locator('.spread-toggle')).toBeVisible(SLOW);
@@ -198,6 +256,8 @@ for (const [ending, end] of Object.entries(ENDINGS)) {
     await live.press('Show Ann’s cart');
     await pauseAfter(live, 'Add milk', 1);
     await end(live);
+    const notice = NOTICES[ending];
+    if (notice) await expect(page.getByRole('alert')).toContainText(notice, SLOW);
     await expect(live.main).toHaveText(/Kill C|Read the cart/, SLOW);
     await expect(heldNote(page)).toHaveCount(0);
 
@@ -216,14 +276,25 @@ test('the shop’s recorded write leads to a live one, and Back returns to the s
   await page.getByRole('button', { name: 'Try a live write' }).click();
   const live = new Live(page);
   await expect(live.main).toBeFocused();
-  await expect(live.caption).toContainText('contacts the replicas', SLOW);
+  await expect(live.caption).toContainText('its messages have not left', SLOW);
   const coordinator = (await live.caption.innerText()).charAt(0);
-  await openMenuInFlight(live, coordinator);
+  await nextHop(live);
   await expect(live.nodes).toHaveCount(12);
-  await page.getByRole('button', { name: `Kill ${coordinator}` }).click();
+  await live.choose(coordinator, `Kill ${coordinator}`);
+  await live.press('Continue');
   await expect(live.caption).toContainText(`${coordinator} went down before it answered`, SLOW);
   await expectLegible(page, 'held-shop');
   await page.goBack();
   await expect(shop.caption).toContainText(`${coordinator} is down.`, SLOW);
   await expect.poll(() => shop.acknowledged(), SLOW).toBeGreaterThan(10);
+  await page.locator('.task-menu summary').click();
+  const task = page.getByRole('button', { name: /Kill a node during a write/ });
+  await expect(task).toContainText(`with ${coordinator} killed, Ann’s write timed out`);
+  await task.click();
+  await page
+    .getByRole('button', { name: `Restart ${coordinator}` })
+    .first()
+    .click();
+  await button(page, 'Try a live write').click();
+  await expect(live.caption).toContainText('its messages have not left', SLOW);
 });

@@ -1,4 +1,4 @@
-/** What the simulator's production profile predicts for a kill between two hops of a request. */
+/** What the simulator's production profile predicts for a kill during a request. */
 
 import { readFileSync } from 'node:fs';
 import { initSync, Sim } from '../../../www/pkg/dynamo_playground.js';
@@ -31,19 +31,21 @@ export const KILLS: Kill[] = (['put', 'get'] as const).flatMap((kind) =>
 /**
  * Returns what the client hears, and who stores the cart, such as `A` or `D for B`.
  *
- * Between two hops, a real node has stored what it received, and its messages have not left. A
- * simulated node sends them in the instant that its flush ends, so a crash alone comes either too
- * early or too late. It is therefore made mute just before the hop arrives, and crashes just after.
+ * The kill comes when the messages of hop number `hops` are in mid-air. Before the first hop, a real
+ * coordinator has stored the write, and its messages have not left. A simulated node sends them in
+ * the instant that its flush ends, so it is made mute just before the request, and crashes just after.
  */
 export function simulate({ kind, node, hops }: Kill): { outcome?: string; holders: string[] } {
   const flushMs = kind === 'put' ? FLUSH_MS : 0;
-  const arrival = START_MS + hops * (flushMs + LATENCY_MS);
+  const crashMs = hops > 0 ? hops * (flushMs + LATENCY_MS) - LATENCY_MS / 2 : flushMs + 0.5;
   const others = NODES.filter((name) => name !== node);
   const script = [
     ...(kind === 'get' ? [{ at_ms: 1_000, put: REQUESTS.put }] : []),
     { at_ms: START_MS, [kind]: { ...REQUESTS[kind], as: 'request' } },
-    { at_ms: arrival - 0.5, cut: { from: [node], to: others, one_way: true } },
-    { at_ms: arrival + flushMs + 0.5, crash: { node } },
+    ...(hops > 0
+      ? []
+      : [{ at_ms: START_MS - 0.5, cut: { from: [node], to: others, one_way: true } }]),
+    { at_ms: START_MS + crashMs, crash: { node } },
   ].sort((a, b) => a.at_ms - b.at_ms);
   const config = {
     nodes: NODES.length,

@@ -34,9 +34,12 @@ export interface Journal extends JournalWriter, JournalReader {
 export interface Gate {
   /** Returns true if it has taken the packet, to send it later. */
   detains(to: number, packet: Uint8Array): boolean;
-  /** Called before the node receives a packet, and before it obeys an observer. */
-  onPacket(packet: Uint8Array): void;
+  /** Returns true if it has taken a packet that has arrived, to pass it to `receive` later. */
+  intercepts(packet: Uint8Array): boolean;
+  /** Called before the node obeys an observer. */
   onObserver(id: number): void;
+  /** Whether this observer stays connected, however long it is silent. */
+  keepsObserver(id: number): boolean;
 }
 
 export interface HostOptions extends AgentOptions {
@@ -160,9 +163,9 @@ export class PeerHost {
       route: (packet) => packets.route(packet),
       sender: (packet) => packets.sender(packet),
       receive: (packet) => {
-        gate?.onPacket(packet);
-        this.#call((peer) => peer.receive(packet));
+        if (!gate?.intercepts(packet)) this.receive(packet);
       },
+      keepsObserver: (id) => gate?.keepsObserver(id) ?? false,
       greetObserver: (hello) => checkObserverHello(hello, secret),
       envelope: (bytes, link) => {
         if (link.observer !== null) gate?.onObserver(link.observer);
@@ -227,6 +230,10 @@ export class PeerHost {
         return abandoned;
       },
     });
+  }
+
+  receive(packet: Uint8Array): void {
+    this.#call((peer) => peer.receive(packet));
   }
 
   /** Whether an injected fault keeps the node down. */

@@ -35,7 +35,14 @@ function topicOf(facts: Facts): Sentences {
   if (!view) return node ? nodeAccount(facts, node) : { required: [] };
   const told = copiesAccount(facts, view);
   const { harm, required, optional = [], subject = view.alive, others = '' } = told;
-  if (!outlook) return { harm, required, optional: [...optional, essential(others)] };
+  const role = request && !told.isNodeSpared ? roleText(facts, view, request) : '';
+  if (!outlook) {
+    return {
+      harm,
+      required,
+      optional: [...optional, essential(others), facts.snap.live ? role : ''],
+    };
+  }
   const isSubject = ({ version }: Gap): boolean => includes(facts, subject, version);
   const isWrite = request && request.kind !== 'get';
   const isOneTopic = !others && (isWrite || subject.length === 1) && outlook.gaps.every(isSubject);
@@ -59,7 +66,7 @@ function topicOf(facts: Facts): Sentences {
       essential(repairToCome(facts, outlook, isOneTopic ? undefined : nameOf)),
       essential(transferToCome(facts, view, outlook)),
       spentHintsText(outlook),
-      request && !told.isNodeSpared ? roleText(facts, view, request) : '',
+      role,
       ...later,
     ],
   };

@@ -169,6 +169,18 @@ export const REQUEST_CLAUSES: Clause[] = [
       (op) => op.outcome === 'timeout' && isNamed(op, subject) && request && hasShown(request, op),
     ),
   ),
+  clause(
+    'The read did not find <request>, which timed out( but can still appear)?',
+    ({ run }, subject, isStored) =>
+      run.ops.some(
+        (op) =>
+          op.outcome === 'timeout' &&
+          isNamed(op, subject) &&
+          run.request &&
+          !hasShown(run.request, op) &&
+          (!isStored || run.newest.some(({ value }) => value === op.value)),
+      ),
+  ),
   clause('The write is gone(, but <client> cannot know that without a read)?', (reading, blind) => {
     const { run } = reading;
     const { request: write } = run;

@@ -36,14 +36,22 @@ export function readAccount(facts: Facts, view: KeyView, read: OpView): KeySente
     const state = isNewest ? 'No node has anything newer.' : newestText(facts, view);
     const revealed = revealedWrite(facts, view, read);
     const optional = [absentReplicas(facts, view, read)];
-    return { harm, required: [heard, revealed || state], optional };
+    return {
+      harm,
+      required: [heard, revealed || state, unfoundWrite(facts, view, read)],
+      optional,
+    };
   }
   const kind = missed.every(({ deleted }) => deleted) ? 'tombstone' : 'version';
   const what = `a ${kind} that the read lacks`;
   return {
     harm,
     subject: missed,
-    required: [heard, `${read.stale ? 'That is stale: ' : ''}${holdersText(facts, copies, what)}.`],
+    required: [
+      heard,
+      `${read.stale ? 'That is stale: ' : ''}${holdersText(facts, copies, what)}.`,
+      unfoundWrite(facts, view, read),
+    ],
     optional: [absentText(facts, holders)],
   };
 }
@@ -70,12 +78,28 @@ function respondersText(read: OpView): string {
   return names.length > 0 ? ` after ${nodeList(names)} responded` : '';
 }
 
-/** A read is how a client learns that a write took effect in spite of its timeout. */
-function revealedWrite(facts: Facts, view: KeyView, read: OpView): string {
-  const write = facts.requests.find(
+const writeBefore = ({ requests }: Facts, read: OpView): OpView | undefined =>
+  requests.find(
     ({ key, kind, started_ms }) =>
       key === read.key && kind !== 'get' && started_ms < read.started_ms,
   );
+
+/** Tells of a put that timed out, and whose value the read has not returned. */
+function unfoundWrite(facts: Facts, view: KeyView, read: OpView): string {
+  const write = writeBefore(facts, read);
+  if (write?.outcome !== 'timeout' || write.kind !== 'put') return '';
+  const { versions, isAmbiguous } = madeBy(facts, view, write);
+  const isRead =
+    versions.some((one) => includes(facts, read.versions, one)) ||
+    read.versions.some(({ value }) => value === write.value);
+  if (isRead || isAmbiguous) return '';
+  const isStored = versions.some((one) => includes(facts, view.alive, one));
+  return `The read did not find ${requestText(write)}, which timed out${isStored ? ' but can still appear' : ''}.`;
+}
+
+/** A read is how a client learns that a write took effect in spite of its timeout. */
+function revealedWrite(facts: Facts, view: KeyView, read: OpView): string {
+  const write = writeBefore(facts, read);
   if (write?.outcome !== 'timeout') return '';
   const { versions, isAmbiguous } = madeBy(facts, view, write);
   const isRead = !isAmbiguous && versions.some((one) => includes(facts, read.versions, one));

@@ -17,7 +17,7 @@ import type { Situation } from '../state/shop/situation';
 import { UiState } from '../state/ui-state';
 import { connectVisit } from './acting/balancer';
 import { Client } from './acting/client';
-import { HeldRequest, type SendRequest } from './acting/held-request';
+import { HeldRequest, type HoldPlan, type SendRequest } from './acting/held-request';
 import { Shoppers } from './acting/shoppers';
 import type { OtherTabs } from './hosting/other-tabs';
 import { StartProgress } from './hosting/start-progress';
@@ -42,6 +42,7 @@ import {
 import { LiveOutcomes } from './observing/outcomes';
 import { Recorder } from './observing/recorder';
 import { RecoveryReplay } from './observing/recovery-replay';
+import { Repairs } from './observing/repairs';
 import { Replay } from './observing/replay';
 import { SavedChanges } from './observing/saved-changes';
 import { Settling } from './observing/settling';
@@ -98,6 +99,7 @@ export class LiveRing extends Emitter<'reported'> {
   readonly transports = new Transports();
   readonly follower: Follower = new Follower(this);
   readonly detection: LiveDetection = new LiveDetection(this);
+  readonly repairs: Repairs = new Repairs(this);
   readonly recovery: RecoveryReplay = new RecoveryReplay(this);
   readonly stage: Stage = new Stage(this);
   readonly visit: Visit;
@@ -203,7 +205,7 @@ export class LiveRing extends Emitter<'reported'> {
 
   async follow(subject: Subject): Promise<void> {
     this.subject = subject;
-    if (this.isShop) void this.held?.end();
+    if (this.isShop) void this.held?.end('shop');
     if (subject.kind === 'latest') await this.#showKey(this.#key || CART);
     else await this.#showKey(subject.kind === 'key' ? subject.key : '');
     if (this.isShop) this.health?.hurry();
@@ -226,11 +228,11 @@ export class LiveRing extends Emitter<'reported'> {
   }
 
   /** Holds the ring for a request of the key in the picture. Resolves when the hold is over. */
-  async hold(send: SendRequest): Promise<void> {
-    await this.held?.end();
+  async hold(send: SendRequest, plan?: HoldPlan): Promise<void> {
+    await this.held?.end('request');
     this.held = new HeldRequest(this, this.#key);
     this.ui.changed();
-    await this.held.run(send);
+    await this.held.run(send, plan);
   }
 
   /** Asks a running member where a key belongs. */
@@ -257,7 +259,7 @@ export class LiveRing extends Emitter<'reported'> {
 
   stop(): void {
     this.#isStopped = true;
-    void this.held?.end();
+    void this.held?.end('closed');
     this.replay.stop();
     this.shoppers.stop();
     this.idleLimit.stop();
@@ -283,6 +285,7 @@ export class LiveRing extends Emitter<'reported'> {
     this.zones.update(this.members, this.isSettled);
     this.#noteFaults();
     this.detection.update();
+    this.repairs.update();
     this.idleLimit.onMembers(this.members);
     if (this.isSettled) this.health?.onMembers(this.members);
     this.situation = this.recovery.situation(this.health?.situation() ?? null);
@@ -369,6 +372,7 @@ export class LiveRing extends Emitter<'reported'> {
   #onSteps(all: readonly Step[]): void {
     this.lastReports.onSteps(all);
     this.detection.onSteps(all);
+    this.repairs.onSteps(all);
     const steps = this.held?.onSteps(all) ?? all;
     if (this.isShop) this.recorder.add(steps);
     // Otherwise, the card of that client would be out of date when Ann's cart returns.
@@ -387,7 +391,7 @@ export class LiveRing extends Emitter<'reported'> {
   async #showKey(key: string): Promise<void> {
     const { reports } = this;
     if (!reports || (key === this.#key && key === reports.key)) return;
-    if (key !== this.held?.key) void this.held?.end();
+    if (key !== this.held?.key) void this.held?.end('key');
     reports.key = key;
     await reports.refresh();
     if (reports.key !== key) return;

@@ -106,13 +106,13 @@ export class Stage {
     run.takeSnapshot(snap);
   }
 
-  /** On a held ring, it is the hold that keeps a card from changing before its arrow has landed. */
+  /** On a held ring, a card is its node's latest report. */
   #replayFor(key: string): Sources['replay'] {
     const { replay, holding } = this.live;
     if (!this.#showsReplay(key)) return NO_REPLAY;
     if (!holding) return replay;
     const { requests, handoff, news } = replay;
-    return { requests, handoff, news, copiesBefore: (node) => holding.copiesBefore(node) };
+    return { requests, handoff, news, copiesBefore: () => undefined };
   }
 
   /** The shop replays a visitor's requests, but not those of its shoppers. */

@@ -12,12 +12,13 @@ export interface Disturbed {
 
 /** Returns the latest request, if it needs an account. */
 export function disturbedRequest(cart: Cart): Disturbed | undefined {
-  const [request, previous] = cart.sent;
+  const [request] = cart.sent;
   if (!request) return undefined;
   const isSinceFault = request.started_ms >= cart.faultAt;
   // What has become of a write that timed out stays the question until the next request.
   if (isUnconfirmedWrite(request)) return { request };
-  const isRevealing = request.kind === 'get' && (request.stale || isUnconfirmedWrite(previous));
+  const isRevealing =
+    request.kind === 'get' && (request.stale || isUnconfirmedWrite(cart.lastWrite));
   if (isSinceFault && (request.outcome !== 'ok' || isRevealing)) return { request };
   const { actions, now, ring } = cart.snap;
   const lasting = actions.filter(

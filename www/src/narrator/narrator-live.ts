@@ -12,7 +12,7 @@ import type { Versioning } from '../state/versions';
 import { Cart } from './cart';
 import { withDetection } from './detection';
 import { narrateCart, type Setting, workOf } from './narrator';
-import type { Action, Narration, RequestStatement, Statement } from './statements';
+import type { Action, Narration, Repaired, RequestStatement, Statement } from './statements';
 
 /** A member, as it last reported. A field is false or absent if the page does not know it. */
 export interface LiveNode {
@@ -65,7 +65,13 @@ export interface LiveFacts {
   /** Whether the picture is still showing that request. */
   isShowingRequest: boolean;
   /** Set if faults have hit that request while it was held, and nothing has happened since. */
-  disturbance?: { request: OpView; node?: string; actions: RunAction[] };
+  disturbance?: { request: OpView; node?: string };
+  /** The faults that the page has seen. */
+  actions?: RunAction[];
+  /** The cart's repairs since the latest request or fault began. */
+  repaired?: Repaired;
+  /** Whether the latest fault has cut short the recording of a handoff. */
+  hasCutHandoff?: boolean;
   /** The nodes that have been down at some time during the request that is being held. */
   downDuringHold?: string[];
   detection?: Detection;
@@ -189,6 +195,9 @@ function progressOf(facts: LiveFacts, cart: Cart): Narration | undefined {
     return { statement: { is: 'sending', client: sending.client ?? '', via: sending.via ?? '' } };
   const [shown] = cart.shown;
   const work = workOf(cart, downDuringHold);
+  // What a held request has done is known as soon as its client has the response.
+  if (downDuringHold && !work && cart.sent[0]?.outcome !== 'pending')
+    return { statement: restOf(facts, cart).statement };
   if (isShowingRequest && shown) return { statement: work ?? requestOf(shown) };
   return work?.is === 'handoff' ? { statement: work } : undefined;
 }
@@ -205,14 +214,40 @@ function restOf(facts: LiveFacts, cart: Cart): Narration {
   const usual = silent.length > 0 && !isPartitioned ? unknown : statement;
   // A node that is leaving is not drawn, but may have the only copy or complete a quorum.
   const leaving = ['empty', 'too-few-running'].includes(usual.is) ? leavingOf(facts) : undefined;
+  const activity = activityOf(facts, cart, false);
   const told =
-    discardOf(facts, cart) ?? disturbanceOf(facts, cart) ?? activityOf(facts, cart, false);
-  return { statement: told ?? leaving ?? usual, action };
+    discardOf(facts, cart) ??
+    disturbanceOf(facts, cart) ??
+    (isAccountOf(usual, activity) ? undefined : activity) ??
+    leaving ??
+    usual;
+  // The visitor has aimed at the hint, and needs no advice to kill a replica.
+  const isBeside = told.is === 'stored' && facts.hasCutHandoff;
+  const final: Statement = isBeside ? { ...told, next: 'nothing' } : told;
+  const { repaired } = facts;
+  return { statement: repaired ? { ...final, repaired } : final, action };
+}
+
+/** Whether a statement is the account of the request that the activity merely names. */
+function isAccountOf(statement: Statement, activity: Statement | undefined): boolean {
+  const request = statement.is === 'account' ? statement.facts.request : undefined;
+  if (!request || activity?.is !== 'request') return false;
+  return request.client === activity.client && request.kind === activity.kind;
+}
+
+/** Returns the latest write, if a fallback node that had acknowledged it has just lost its disk. */
+function erasedHintOf({ nodes, actions = [] }: LiveFacts, cart: Cart): LiveFacts['disturbance'] {
+  const [request] = cart.sent;
+  const { kind, nodes: [node] = [] } = actions.at(-1) ?? {};
+  const isErased = kind === 'erase' && nodes.some((it) => it.name === node && it.hasLostDisk);
+  const hadHint = request?.answers.some((it) => it.node === node && it.stands_in_for);
+  return isErased && hadHint && request?.kind === 'put' ? { request, node } : undefined;
 }
 
 function disturbanceOf(facts: LiveFacts, cart: Cart): Statement | undefined {
-  if (!facts.disturbance || !cart.view) return undefined;
-  const { request, node, actions } = facts.disturbance;
+  const { disturbance = erasedHintOf(facts, cart), actions = [] } = facts;
+  if (!disturbance || !cart.view) return undefined;
+  const { request, node } = disturbance;
   const more = { ...settingOf(facts, cart).reported, node, snap: { ...cart.snap, actions } };
   return { is: 'account', facts: cart.facts(request, more) };
 }

@@ -339,8 +339,9 @@ class Story {
 
   /** She does not read twice in a row, because a sloppy quorum may keep missing a version. */
   #mustRead(): boolean {
-    const { own, newest, isSeen } = this.#cart;
-    const hasJustRead = own[0]?.kind === 'get' && own[0].outcome === 'ok';
+    const { own, newest, isSeen, faultAt } = this.#cart;
+    const hasJustRead =
+      own[0]?.kind === 'get' && own[0].outcome === 'ok' && own[0].started_ms >= faultAt;
     // She cannot know whether a write that timed out was stored.
     if (own[0]?.kind === 'put' && own[0].outcome === 'timeout') return true;
     return (newest.length > 1 || (newest.length > 0 && !isSeen)) && !hasJustRead;

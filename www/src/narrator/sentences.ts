@@ -3,6 +3,7 @@
 import type { Runtime } from '../../shared/observer/protocol';
 import { markedAccountOf } from '../account/account';
 import type { Hint } from '../account/copies';
+import { mechanismTexts } from '../account/recovery';
 import { markNode, nodeList, plainText, withVerb } from '../state/node-marks';
 import { count, duration, reasonOf, shortened } from '../state/text';
 import * as detection from './detection-words';
@@ -189,8 +190,11 @@ const SENTENCES: Sentences = {
 };
 
 export function markedSentenceOf(statement: Statement): string {
-  if (statement.is === 'account') return markedAccountOf(statement.facts);
-  return (SENTENCES[statement.is] as (statement: Worded) => string)(statement);
+  const { recoveries = [], emptied = [] } = statement.repaired ?? {};
+  const repairs = mechanismTexts(recoveries, emptied, true).map(([longest]) => longest);
+  if (statement.is === 'account') return [markedAccountOf(statement.facts), ...repairs].join(' ');
+  const sentence = (SENTENCES[statement.is] as (statement: Worded) => string)(statement);
+  return (statement.is === 'request' ? [sentence, ...repairs] : [...repairs, sentence]).join(' ');
 }
 
 export const sentenceOf = (statement: Statement): string => plainText(markedSentenceOf(statement));

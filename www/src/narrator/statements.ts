@@ -8,6 +8,7 @@ import type { Hint } from '../account/copies';
 import type { Facts } from '../account/facts';
 import type { Command } from '../engine/actions';
 import type { OpKind, Outcome } from '../engine/types';
+import type { Recovery } from '../state/outlook/outlook';
 
 /** A request that a live ring is showing, which may be of any client and any key. */
 export interface RequestStatement {
@@ -123,7 +124,13 @@ export type RingStatement =
   | { is: 'all-keys' }
   | RequestStatement;
 
-export type Statement = CartStatement | RingStatement;
+/** The repairs that real nodes have reported. `emptied` are those of them that had lost their disks. */
+export interface Repaired {
+  recoveries: Recovery[];
+  emptied: string[];
+}
+
+export type Statement = (CartStatement | RingStatement) & { repaired?: Repaired };
 
 /** `command` is a scenario's command, which both kinds of ring can run. */
 export type Action =

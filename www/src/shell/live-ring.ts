@@ -80,7 +80,7 @@ function scripting(
       const page = await use();
       page.ring.recovery.isScripted = true;
       resume();
-      await page.ring.held?.end();
+      await page.ring.held?.end('script');
       return page.commands.run(typeof command === 'string' ? JSON.parse(command) : command);
     },
     state: () => use().then((page) => page.state()),

@@ -87,7 +87,7 @@ export class Parts {
     this.app = { ...app, speaker: new Speaker(app) };
     this.desk = new Desk(app);
     this.tools = new Tools(app);
-    this.firstMinute = new FirstMinute(app);
+    this.firstMinute = new FirstMinute(app, host);
     this.views = new ViewBox(app, host);
     this.inspector = new Inspector(app, (get) =>
       (isShop(app.run) && !app.guide.isLesson ? this.explorer.shopPanels() : this.desk)?.merge(get),

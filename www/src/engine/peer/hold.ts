@@ -3,13 +3,16 @@
  *
  *                 begin
  *    running ────────────▶ held ──▶ release   some of the waiting packets leave
- *       ▲                   │   ──▶ advance   the clock moves, and due timers run
+ *       ▲                   │   ──▶ deliver   the node handles some of the packets that have arrived
+ *       │                   │   ──▶ advance   the clock moves, and due timers run
  *       └───────────────────┘
  *         end, the lease expires, the queue is full, or a stranger makes contact
  *
- * While the node is held, its clock stands still, and the packets of requests and handoffs wait.
+ * While the node is held, its clock stands still, and the packets of requests and handoffs wait
+ * twice: before they leave, and after they have arrived. A packet in mid-air thus waits at its
+ * receiver, so it outlives its sender, dies with its receiver, and has passed a later partition.
  * Background packets pass, so that no node suspects another when the clocks advance. The node
- * cannot tell a hold from a fast network. The end of a hold loses nothing: all packets leave.
+ * cannot tell a hold from a fast network. The end of a hold loses nothing: all packets go on.
  *
  * The wall clock runs on, so after a minute the node assumes that its machine was suspended. It then
  * probes a member before it sends it a repair. Probes are background packets, so the repair follows.
@@ -31,7 +34,7 @@ export interface HoldParties {
 export type HoldCommand =
   | { do: 'begin'; parties: HoldParties }
   | { do: 'renew' | 'end' }
-  | { do: 'release'; packets: number[] }
+  | { do: 'release' | 'deliver'; packets: number[] }
   | { do: 'advance'; ms: number };
 
 export interface WaitingPacket {
@@ -40,11 +43,14 @@ export interface WaitingPacket {
   messages: PacketMessage[];
 }
 
+export type ArrivedPacket = Omit<WaitingPacket, 'to'>;
+
 export interface HeldStatus {
   is: 'held';
   /** Whether the node will do nothing until a packet arrives, or its clock advances. */
   isIdle: boolean;
   waiting: WaitingPacket[];
+  arrived: ArrivedPacket[];
   nextTimerMs: number;
   /** For each linked node. */
   counts: Record<number, PacketCounts>;
@@ -59,10 +65,17 @@ interface Held {
   is: 'held';
   parties: HoldParties;
   queue: (WaitingPacket & { bytes: Uint8Array })[];
-  lease?: ReturnType<typeof setTimeout>;
+  inbox: (ArrivedPacket & { bytes: Uint8Array })[];
+  /** Counts the lease down in ticks, so that a suspended browser uses up none of it. */
+  ticker: ReturnType<typeof setInterval>;
+  leaseMs: number;
 }
 
-export const LEASE_MS = 10_000;
+/** The timers of a hidden page may run only once a minute. */
+export const LEASE_MS = 70_000;
+const TICK_MS = 1_000;
+/** After a hold, its observer stays connected for this long, so that it gets the response. */
+const RESPONSE_MS = 5_000;
 /** A request has at most a few packets for each replica. */
 export const QUEUE_MAX = 128;
 /** An observer that is watching polls more often than this. */
@@ -74,6 +87,7 @@ export class Hold implements Gate {
   #host: PeerHost | undefined;
   #state: { is: 'running' } | Held = { is: 'running' };
   #nextPacket = 0;
+  #ended = { observer: -1, at: -Infinity };
   /** The observer that was heard last, and when another was heard before it. */
   #observed = { by: -1, at: -Infinity, byOtherAt: -Infinity };
 
@@ -92,13 +106,16 @@ export class Hold implements Gate {
     else if (command.do === 'end') this.#end();
     const state = this.#state;
     if (state.is === 'running') return state;
-    this.#renew(state);
+    state.leaseMs = LEASE_MS;
     if (command.do === 'release') this.#release(state, ({ id }) => command.packets.includes(id));
+    else if (command.do === 'deliver')
+      this.#deliver(state, ({ id }) => command.packets.includes(id));
     else if (command.do === 'advance') this.#clock.advance(command.ms);
     return {
       is: 'held',
       isIdle: this.#host?.isIdle() ?? false,
       waiting: state.queue.map(({ id, to, messages }) => ({ id, to, messages })),
+      arrived: state.inbox.map(({ id, messages }) => ({ id, messages })),
       nextTimerMs: this.#clock.nextTimerMs,
       counts: this.#host?.links.packetCounts() ?? {},
     };
@@ -117,9 +134,23 @@ export class Hold implements Gate {
     return true;
   }
 
-  onPacket(bytes: Uint8Array): void {
-    if (this.#state.is === 'running') return;
-    if (!this.#state.parties.nodes.includes(Peer.sender(bytes) ?? -1)) this.#break('stranger');
+  intercepts(bytes: Uint8Array): boolean {
+    const state = this.#state;
+    if (state.is === 'running') return false;
+    const isStranger = !state.parties.nodes.includes(Peer.sender(bytes) ?? -1);
+    if (isStranger || state.inbox.length === QUEUE_MAX) {
+      this.#break(isStranger ? 'stranger' : 'overflow');
+      return false;
+    }
+    const messages = Peer.describe(bytes);
+    if (messages.length > 0) state.inbox.push({ id: this.#nextPacket++, messages, bytes });
+    return messages.length > 0;
+  }
+
+  /** A hidden page does not poll, but it still waits for the response to its request. */
+  keepsObserver(id: number): boolean {
+    if (this.#state.is === 'held') return id === this.#state.parties.observer;
+    return id === this.#ended.observer && Date.now() < this.#ended.at + RESPONSE_MS;
   }
 
   onObserver(id: number): void {
@@ -133,14 +164,16 @@ export class Hold implements Gate {
     const { by, at, byOtherAt } = this.#observed;
     const strangerAt = by === parties.observer ? byOtherAt : at;
     if (this.#state.is === 'held' || Date.now() < strangerAt + WATCHING_MS) return;
-    this.#state = { is: 'held', parties, queue: [] };
+    const ticker = setInterval(this.#onTick, TICK_MS);
+    this.#state = { is: 'held', parties, queue: [], inbox: [], ticker, leaseMs: LEASE_MS };
     this.#clock.stop();
   }
 
-  #renew(state: Held): void {
-    clearTimeout(state.lease);
-    state.lease = setTimeout(() => this.#break('lease'), LEASE_MS);
-  }
+  #onTick = (): void => {
+    if (this.#state.is === 'running') return;
+    this.#state.leaseMs -= TICK_MS;
+    if (this.#state.leaseMs <= 0) this.#break('lease');
+  };
 
   #release(state: Held, isChosen: (packet: WaitingPacket) => boolean): void {
     const chosen = state.queue.filter(isChosen);
@@ -148,11 +181,19 @@ export class Hold implements Gate {
     for (const { to, bytes } of chosen) this.#host?.links.send(to, bytes);
   }
 
+  #deliver(state: Held, isChosen: (packet: ArrivedPacket) => boolean): void {
+    const chosen = state.inbox.filter(isChosen);
+    state.inbox = state.inbox.filter((packet) => !isChosen(packet));
+    for (const { bytes } of chosen) if (this.#host?.isRunning()) this.#host.receive(bytes);
+  }
+
   #end(): void {
     const state = this.#state;
     if (state.is === 'running') return;
     this.#state = { is: 'running' };
-    clearTimeout(state.lease);
+    this.#ended = { observer: state.parties.observer, at: Date.now() };
+    clearInterval(state.ticker);
+    this.#deliver(state, () => true);
     this.#release(state, () => true);
     this.#clock.resume();
   }

@@ -13,6 +13,7 @@ import { isFirstMinute, isLearn } from '../../state/layout';
 import { TO_SHOP, toLesson } from '../../state/place';
 import { notLoaded } from '../../state/text';
 import { isMoving } from '../../state/ways';
+import { placeLink } from '../../ui/header';
 import { mainButton } from '../../ui/main-button';
 import { ARTICLE, ARTICLE_TITLE, hasManual } from '../../ui/manual';
 import { withDiscs } from '../../ui/node-tag';
@@ -38,7 +39,10 @@ export class FirstMinute {
   #hasQueued = false;
   readonly #ahead: LookAhead;
 
-  constructor(private readonly app: Deps) {
+  constructor(
+    private readonly app: Deps,
+    private readonly host: HTMLElement,
+  ) {
     const { ui, playback } = app;
     // Explore has its own controls for time, so a kill there starts no passage.
     const issuer = () => (isLearn(app) ? app.actions.issuer : 'script');
@@ -110,7 +114,7 @@ export class FirstMinute {
         ${statement.is === 'gossiping' ? skip : nothing}
         ${run.acted ? html`<button class="quiet" @click=${again}>Start over</button>` : nothing}
         ${waysBack} ${isOver ? this.#whatIf() : nothing}
-        ${isOver && hasMain ? this.#article() : nothing} ${hasMain ? main : nothing}
+        ${isOver && hasMain ? [this.#realNodes(), this.#article()] : nothing} ${hasMain ? main : nothing}
         ${isOver && hasMain ? this.#explore() : nothing}
       </div>`;
   }
@@ -183,9 +187,15 @@ export class FirstMinute {
     return html`<button class="btn" @click=${start}>What if ${node} dies during a write?</button>`;
   }
 
+  #realNodes(): TemplateResult | typeof nothing {
+    const { isWhole, room } = this.app.ui;
+    return isWhole && !room ? placeLink(this.host, 'live', 'Try it on real nodes', 'go') : nothing;
+  }
+
+  /** It is shown only where the header has no room for its own link to the article. */
   #article(): TemplateResult | typeof nothing {
     if (!hasManual(this.app.ui)) return nothing;
-    return html`<a class="go" href=${ARTICLE}>${ARTICLE_TITLE}</a>`;
+    return html`<a class="go to-article" href=${ARTICLE}>${ARTICLE_TITLE}</a>`;
   }
 
   #explore(): TemplateResult {

@@ -5,12 +5,13 @@ import type { LogEvent } from '../../engine/types';
 import type { App } from '../../state/app';
 import type { Tab } from '../../state/selection';
 import { bytes, count } from '../../state/text';
+import { row } from '../../ui/rows';
 import { EventList } from './events';
 import { keyTab, type Merge } from './key-tab';
 import { Leaver } from './leave';
 import { loadRows } from './load';
 import { messageCard } from './message';
-import { changeWords, nodeTab, row } from './node-tab';
+import { changeWords, nodeTab } from './node-tab';
 import { opTab } from './op-tab';
 import { answer } from './why';
 

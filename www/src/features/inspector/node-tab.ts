@@ -8,6 +8,7 @@ import { count, seconds, valueText } from '../../state/text';
 import { valued } from '../../ui/cards';
 import { markIcon } from '../../ui/marks';
 import { nodeTag } from '../../ui/node-tag';
+import { row } from '../../ui/rows';
 import { sign } from '../../ui/sign';
 import type { Leaver } from './leave';
 import { why } from './why';
@@ -16,9 +17,6 @@ type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
 const KEYS_SHOWN = 12;
 const PHIS_SHOWN = 12;
-
-export const row = (name: string, what: unknown) =>
-  html`<div class="rr two"><b>${name}</b> <span class="what">${what}</span></div>`;
 
 /** On the ring, the node's menu has the common actions. Other views have no such menu. */
 function actions(app: Deps, view: NodeView, leaver: Leaver): TemplateResult {

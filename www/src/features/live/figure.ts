@@ -6,6 +6,7 @@ import type { LiveRing } from '../../live/ring';
 import { reused } from '../../state/same';
 import { RingFigure } from '../../ui/ring/figure';
 import type { Point } from '../../ui/ring/geometry';
+import type { Scene } from '../../ui/ring/scene';
 import type { OpenCount } from '../../ui/ring/side-panels';
 import type { LiveGeometry } from '../../ui/ring/sockets';
 import type { NodeAction } from '../../ui/view';
@@ -40,6 +41,11 @@ export class LiveFigure extends RingFigure {
   protected override layers(): TemplateResult {
     const note = html`<p class="playback-note">A recording</p>`;
     return html`${super.layers()} ${recordingLabelPlace(this.ring) === 'stage' ? note : nothing}`;
+  }
+
+  /** The cross of a lost message stays for as long as the request is paused. */
+  protected override sceneChanges(): Partial<Scene> {
+    return { playing: !this.ring.holding?.isPaused };
   }
 
   protected override showKey(key: string): void {

@@ -26,6 +26,15 @@ export interface HeaderOptions {
   toggleKeys(): void;
 }
 
+/** Whether the browser's own ring cannot be held, because another tab watches it or runs a node. */
+function isShared({ own, held, members }: LiveRing): boolean {
+  const isWatched = held?.phase.is === 'over' && held.phase.reason === 'watched';
+  return (
+    Boolean(own) &&
+    (isWatched || members.some((it) => it.state === 'up' && it.host === 'other tab'))
+  );
+}
+
 export class LiveHeader {
   constructor(private readonly options: HeaderOptions) {}
 
@@ -66,6 +75,8 @@ export class LiveHeader {
       return 'Five clients and five fresh nodes. Your own ring is not touched.';
     if (recordingLabelPlace(this.options.ring) === 'header') return html`<b>A recording</b>`;
     if (screen === 'shop') return members.length > 0 ? count(members.length, 'real node') : '';
+    if (isShared(this.options.ring))
+      return 'Another tab uses this ring, so requests are recordings.';
     const subject = local?.names.includes(ownName)
       ? `This tab is node ${ownName} of a live ring.`
       : 'Real nodes.';

@@ -1,9 +1,8 @@
-/** What the page says about a held ring, and how the visitor pauses it, or a recording. */
+/** How the visitor pauses a held request or a recording, and steps through a held one. */
 
-import type { TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import type { LiveRing } from '../../live/ring';
 import type { Clicker, KeyPress } from '../../state/keys';
-import { duration } from '../../state/text';
 import { mainButton } from '../../ui/main-button';
 
 export class HoldControls {
@@ -15,14 +14,12 @@ export class HoldControls {
     private readonly ring: LiveRing,
     private readonly isAtWork: () => boolean,
   ) {
-    document.addEventListener('visibilitychange', this.#onVisibility);
     ring.ui.on('change', this.#paceReplay);
     ring.ui.on('menu', this.#paceReplay);
     ring.ui.on('script', this.#resume);
   }
 
   stop(): void {
-    document.removeEventListener('visibilitychange', this.#onVisibility);
     this.ring.ui.off('change', this.#paceReplay);
     this.ring.ui.off('menu', this.#paceReplay);
     this.ring.ui.off('script', this.#resume);
@@ -45,13 +42,15 @@ export class HoldControls {
     return !onButton && this.#isPlaying ? this.#toggle : null;
   }
 
-  /** Adds to the narrator's sentence that time is being skipped, if it is. */
-  withSkip(sentence: string): string {
-    const phase = this.ring.holding?.phase;
-    if (phase?.is === 'skipping')
-      return `${sentence} Skipping ${duration(phase.skippedMs)} to the client’s timeout…`;
-    if (phase?.is !== 'resting' || phase.skippedMs === 0) return sentence;
-    return `No message was on its way, so the clocks ran for ${duration(phase.skippedMs)}, until a timer fired.`;
+  /** Once used, the button stays while its hop plays, so that it keeps the focus. */
+  nextHopButton(): TemplateResult | typeof nothing {
+    const { holding } = this.ring;
+    if (!holding?.isPaused && !holding?.hasStepped) return nothing;
+    const step = (): void => {
+      if (holding.isPaused) holding.nextHop();
+    };
+    return html`<button class="btn next-hop" aria-disabled=${!holding.isPaused} @click=${step}
+      >Next hop</button>`;
   }
 
   get #isPlaying(): boolean {
@@ -81,9 +80,5 @@ export class HoldControls {
     const mayWait = isWanted && !holding && this.#isPlaying;
     if (!mayWait) this.#pausedReplay = undefined;
     replay.setPaused(mayWait && (this.#isPaused || ui.isNodeMenuOpen));
-  };
-
-  #onVisibility = (): void => {
-    if (document.hidden) void this.ring.holding?.end();
   };
 }

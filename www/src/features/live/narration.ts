@@ -2,6 +2,7 @@
 
 import type { OpView } from '../../engine/types';
 import { type Commands, requestFrom } from '../../live/acting/commands';
+import type { HoldPlan } from '../../live/acting/held-request';
 import { canHold } from '../../live/acting/ring-hold';
 import { awaitedLeaverOf, type Member } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
@@ -14,6 +15,7 @@ import type { Detection } from '../../state/detection';
 import type { Versioning } from '../../state/versions';
 import { focusOf } from '../../ui/ring/focus';
 import type { Question } from './confirmations';
+import { hasCutHandoff } from './recording-words';
 
 /** A request is reported within this time after its response, or never. */
 const REPORTED_MS = 2_000;
@@ -56,12 +58,18 @@ export function detectionOf({ detection, run, client }: LiveRing): Detection | u
     : undefined;
 }
 
-export async function perform(ring: LiveRing, commands: Commands, action: Action): Promise<void> {
+export async function perform(
+  ring: LiveRing,
+  commands: Commands,
+  action: Action,
+  plan?: HoldPlan,
+): Promise<void> {
   if ('command' in action) {
     const client = 'client' in action ? action.client : ANN;
     const { put, get } = action.command;
     const request = put ? requestFrom('put', put, client) : get && requestFrom('get', get, client);
-    if (request && canHold(ring)) await ring.hold((clock) => commands.request(request, clock));
+    if (request && canHold(ring))
+      await ring.hold((clock) => commands.request(request, clock), plan);
     else await Promise.all(commandsOf(action).map((command) => commands.run(command, client)));
   } else if (action.do === 'adopt') await commands.adopt(action.nodes);
   else {
@@ -72,7 +80,7 @@ export async function perform(ring: LiveRing, commands: Commands, action: Action
   }
 }
 
-/** Leads from the shop to Ann's cart on the same nodes, and adds to it there. */
+/** Leads from the shop to Ann's cart on the same nodes, and begins a write that waits for a press. */
 export async function writeLive(ring: LiveRing, commands: Commands): Promise<void> {
   await perform(ring, commands, { do: 'show-cart' });
   const { run, members, client, key } = ring;
@@ -85,7 +93,7 @@ export async function writeLive(ring: LiveRing, commands: Commands): Promise<voi
   // She reads first, or her write would become a sibling of an earlier one that timed out.
   await commands.request({ kind: 'get', key: CART, via, client: ANN }).done;
   const add = new Cart(run, snap, client.requests).add(via);
-  if (ring.key === CART) await perform(ring, commands, add);
+  if (ring.key === CART) await perform(ring, commands, add, { startsPaused: true });
 }
 
 /** Returns an empty text outside a class, and where the class leaves the caption to the narrator. */
@@ -133,6 +141,11 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
       shown.client === last?.client &&
       (replay.isBusyWith(shown.id) || holding?.op === last),
     disturbance: disturbanceOf(ring),
+    actions: [...(ring.situation?.actions ?? [])],
+    repaired: ring.repairs.since(
+      Math.max(replay.endedAt, ring.client.requests[0]?.started_ms ?? 0),
+    ),
+    hasCutHandoff: hasCutHandoff(ring),
     downDuringHold: holding ? [...holding.downNodes] : undefined,
     detection: ring.detection.current,
     focus: focusOf(run, ui.selection.key),
@@ -140,12 +153,11 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
   };
 }
 
-function disturbanceOf({ held, client, faultAt, situation }: LiveRing): LiveFacts['disturbance'] {
+function disturbanceOf({ held, client, faultAt }: LiveRing): LiveFacts['disturbance'] {
   const [request] = client.requests;
   if (!request || request !== held?.op || !held.disturbance) return undefined;
-  const isLatest = held.phase.is === 'over' && faultAt <= held.phase.at;
-  const actions = [...(situation?.actions ?? [])];
-  return isLatest ? { request, ...held.disturbance, actions } : undefined;
+  const isLatest = held.phase.is !== 'over' || faultAt <= held.phase.at;
+  return isLatest ? { request, ...held.disturbance } : undefined;
 }
 
 function nodeOf(ring: LiveRing, commands: Commands, member: Member): LiveNode {

@@ -12,13 +12,18 @@ export function recordingLabelPlace(ring: LiveRing): 'header' | 'stage' | 'nowhe
   return ring.ui.isPhone && !ring.isShop && !ring.room ? 'header' : 'stage';
 }
 
+/** Whether nothing has happened since the fault that ended the replay. */
+const isJustEnded = ({ replay: { endedAt }, client, faultAt }: LiveRing): boolean =>
+  (client.requests[0]?.started_ms ?? 0) <= endedAt && faultAt < endedAt + TOGETHER_MS;
+
+export const hasCutHandoff = (ring: LiveRing): boolean =>
+  ring.replay.interruptedHandoff === ring.key && isJustEnded(ring);
+
 /** Puts that before a sentence, from the fault until the next request or fault. */
-export function afterRecording({ replay, client, faultAt, key }: LiveRing, text: string): string {
-  const { interrupted, endedAt } = replay;
-  const isLatest =
-    interrupted === replay.requests[0] &&
-    (client.requests[0]?.started_ms ?? 0) <= endedAt &&
-    faultAt < endedAt + TOGETHER_MS;
-  if (interrupted?.key !== key || !isLatest) return text;
+export function afterRecording(ring: LiveRing, text: string): string {
+  if (hasCutHandoff(ring)) return `That was a recording: the hint had already arrived. ${text}`;
+  const { interrupted, requests } = ring.replay;
+  const isLatest = interrupted === requests[0] && isJustEnded(ring);
+  if (interrupted?.key !== ring.key || !isLatest) return text;
   return `That was a recording: the ${NOUNS[interrupted.op]} had already finished. ${text}`;
 }

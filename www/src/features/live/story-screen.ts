@@ -71,7 +71,7 @@ export class StoryScreen {
 
   #side(): TemplateResult {
     const { ui, follower } = this.ring;
-    const live = html`<button class="btn" @click=${this.#goLive}>${ui.isPhone ? 'Live write' : 'Try a live write'}</button>`;
+    const live = html`<button class="btn" @click=${this.goLive}>${ui.isPhone ? 'Live write' : 'Try a live write'}</button>`;
     return html`<aside class="story-side" aria-label="One write"><h2>One recorded write</h2>
       <button class="btn story-exit" @click=${this.close}>${ui.isPhone ? 'Back' : 'Back to the shop'}</button>
       <button class="btn" @click=${this.open}>${follower.isSearching ? 'Recording…' : 'Another'}</button>
@@ -93,8 +93,10 @@ export class StoryScreen {
     this.#hasEntry = true;
   }
 
-  #goLive = (): void => {
+  /** Leads from the shop, or from its recorded write, to a live write in Ann's cart. */
+  goLive = (): void => {
     this.#isInCart = true;
+    this.#enter('.narration .go');
     this.ring.follower.close();
     this.writeLive();
   };

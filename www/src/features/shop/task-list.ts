@@ -3,6 +3,7 @@
 import { count } from '../../state/text';
 import { hasLostDisk, memberCount } from '../../ui/shop/health-words';
 import type { Abilities, ShopSituation } from '../../ui/shop/shop-ring';
+import { LIVE_WRITE } from './live-write';
 import { NEVER_RETURNS } from './never-returns';
 import { growth } from './scaling';
 import { SILENT_FAILURE } from './silent-failure';
@@ -80,5 +81,6 @@ export function tasksFor(situation: ShopSituation, can: Abilities): readonly Tas
     ...(can.setTraffic && situation.report.load ? [SERVE_RUSH] : []),
     ...(!can.setTraffic && (mayGrow || !mayKill) ? [ADD_NODES] : []),
     ...(mayKill ? ofDisks : []),
+    ...(can.pictures?.()?.liveWrite ? [LIVE_WRITE] : []),
   ];
 }

@@ -6,6 +6,7 @@ import type { Offer } from '../../ui/shop/health-panel';
 import { headline, isOverloaded } from '../../ui/shop/health-words';
 import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
 import { FirstKill } from './first-kill';
+import { LIVE_WRITE } from './live-write';
 import { NEVER_RETURNS, whileAbsent } from './never-returns';
 import { isMeasured, rushSentence } from './rush-words';
 import { growth } from './scaling';
@@ -126,6 +127,7 @@ export class ThingsToTry {
     const { text, label, commands, kills } = task.invitation(situation);
     const act = async () => {
       if (task === SILENT_FAILURE && kills) return this.#killSilently(kills, situation);
+      if (task === LIVE_WRITE) return ring.can.pictures?.()?.liveWrite?.open();
       if (task === KILL) this.#firstKill.restart();
       await ring.act(await commands(ring));
     };

@@ -118,7 +118,7 @@ export class Commands {
       );
     }
     const { op, done } = ring.client.send({ ...request, via: node.name }, async (sent) => {
-      if (!clock && ring.held) await ring.held.end();
+      if (!clock && ring.held) await ring.held.end('request');
       return this.#reports.call(node.id, 'request', sent, REQUEST_TIMEOUT_MS, clock);
     });
     ring.ui.changed();
@@ -135,7 +135,7 @@ export class Commands {
       return;
     }
     const { faults } = this.#reports;
-    await this.#betweenHops(kind === 'restart' ? undefined : name, () =>
+    await this.#whileHeld(kind === 'restart' ? undefined : name, () =>
       this.#inject(kind === 'restart' ? kind : 'kill', [member], (id) =>
         kind === 'restart' ? faults.restart(id) : faults.kill(id, kind, faults.endOfNew([id])),
       ),
@@ -169,7 +169,7 @@ export class Commands {
 
   /** Starts these nodes here, from a closed tab's journals. A closed data centre returns whole. */
   async adopt(names: readonly string[]): Promise<void> {
-    await this.#ring.held?.end();
+    await this.#ring.held?.end('adoption');
     const [{ windows }, { storedZones }] = [this.#ring, this.#local];
     const zones = new Set(names.flatMap((name) => storedZones.get(name) ?? []));
     await Promise.all(
@@ -200,7 +200,7 @@ export class Commands {
     const endsAt = faults.endOfNew(reporting.map(({ id }) => id));
     const [isolated] = [one, other].find(({ length }) => length === 1) ?? [];
     try {
-      await this.#betweenHops(isolated, () => {
+      await this.#whileHeld(isolated, () => {
         faults.setPartition({ sides, isTotal, endsAt });
         return this.#inject('partition', reporting, (id) => faults.update(id));
       });
@@ -231,7 +231,7 @@ export class Commands {
   }
 
   heal(): Promise<void> {
-    return this.#betweenHops(undefined, () => this.#replacePartition('heal', null));
+    return this.#whileHeld(undefined, () => this.#replacePartition('heal', null));
   }
 
   #replacePartition(subject: string, partition: TimedPartition | null): Promise<void> {
@@ -274,7 +274,7 @@ export class Commands {
     // A script's zone has always been ignored in a ring without zones.
     const zone = usual && (given || usual);
     this.#adding.push(zone ?? '');
-    await this.#ring.held?.end();
+    await this.#ring.held?.end('join');
     await this.#local.add(taken, { seed, seedAddress, config, zone }).finally(() => {
       this.#adding.splice(this.#adding.indexOf(zone ?? ''), 1);
     });
@@ -288,7 +288,7 @@ export class Commands {
 
   /** Removes a member for good. One that is running transfers its data first (§4.8.1). */
   async remove(name: string, isForced = false): Promise<void> {
-    await this.#ring.held?.end();
+    await this.#ring.held?.end('removal');
     const leaving = strandedOf(this.#ring.members)?.nodes.find((one) => one.name === name);
     const member = leaving ?? this.#member(name);
     const isReachable =
@@ -308,8 +308,8 @@ export class Commands {
   }
 
   /** `node` is the one that the fault hits, if there is just one. */
-  #betweenHops(node: string | undefined, fault: () => Promise<void>): Promise<void> {
-    return this.#ring.held?.betweenHops(node, fault) ?? fault();
+  #whileHeld(node: string | undefined, fault: () => Promise<void>): Promise<void> {
+    return this.#ring.held?.inject(node, fault) ?? fault();
   }
 
   /** Sends a fault to each member. `subject` names it in the error if any of them fails. */

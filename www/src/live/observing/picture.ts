@@ -157,15 +157,15 @@ export class Picture {
     };
   }
 
-  #lostRow({ id, from, to, kind, sentAt }: Flight): Record<number, number> {
+  #lostRow({ id, from, to, kind, sentAt, lostAt }: Flight): Record<number, number> {
     return {
       [FrameLost.Id]: id,
       [FrameLost.From]: this.#index(from),
       [FrameLost.To]: this.#index(to),
       [FrameLost.Kind]: kind,
       [FrameLost.Sent]: sentAt,
-      [FrameLost.Died]: sentAt + FLIGHT_MS / 2,
-      [FrameLost.Fraction]: LOST_AT,
+      [FrameLost.Died]: lostAt ?? sentAt + FLIGHT_MS / 2,
+      [FrameLost.Fraction]: lostAt === undefined ? LOST_AT : (lostAt - sentAt) / FLIGHT_MS,
     };
   }
 

@@ -23,7 +23,7 @@ type Detail<T> = Extract<TraceDetail, { type: T }> & { reporter: number; at: num
 type Verdict = Pick<RecordedRequest, 'op' | 'key' | 'beganAt' | 'outcome'>;
 
 /** The kinds of message, as `src/describe/kind.rs` numbers them. */
-export const KIND = { put: 0, get: 3, found: 4, notFound: 5, hint: 7, forward: 15 };
+export const KIND = { put: 0, get: 3, found: 4, notFound: 5, hint: 7, handoff: 8, forward: 15 };
 
 /** A replica can time out, and be replaced, this long after the client has had its response. */
 const AFTERMATH_MS = 300;

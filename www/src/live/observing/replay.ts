@@ -24,6 +24,8 @@ export interface Flight {
   hintFor: number | null;
   isLost: boolean;
   sentAt: number;
+  /** When its receiver died, if that was after it had left. */
+  lostAt?: number;
 }
 
 /** A request, as far as it has been shown. */
@@ -74,6 +76,8 @@ interface Exchange {
   steps: Step[];
   key?: string;
   isNamed: boolean;
+  /** Whether a node has changed what it stores. */
+  hasChange?: boolean;
   reportedAt: number;
 }
 
@@ -115,6 +119,8 @@ export class Replay {
   endedAt = -Infinity;
   /** The request whose picture that fault cut short, if the request had finished by then. */
   interrupted: ShownRequest | undefined;
+  /** The key of a handoff whose picture that fault cut short, if the hint had arrived by then. */
+  interruptedHandoff: string | undefined;
   readonly #options: ReplayOptions;
   readonly #queue = new Map<string, Exchange>();
   #current: Exchange | null = null;
@@ -139,9 +145,9 @@ export class Replay {
     return performance.now() < this.#overflowedAt + SAMPLING_MS;
   }
 
-  /** Whether an exchange is in the picture, and has not been shown to its end. */
+  /** Whether an exchange has not been shown to its end. Its cards wait even before it begins. */
   get isPlaying(): boolean {
-    return this.#current !== null;
+    return this.#current !== null || [...this.#queue.values()].some((it) => this.#isWanted(it));
   }
 
   /** Whether anything is being shown, or waits to be. */
@@ -216,6 +222,7 @@ export class Replay {
   end(): void {
     this.endedAt = performance.now();
     this.interrupted = undefined;
+    this.interruptedHandoff = undefined;
     this.#skipAll();
   }
 
@@ -275,6 +282,7 @@ export class Replay {
     const { key } = 'message' in detail ? detail.message : 'key' in detail ? detail : { key: null };
     // A key that is not text cannot be selected, so its exchanges have none.
     if (typeof key === 'string') exchange.key ??= key;
+    exchange.hasChange ||= detail.type === 'change';
     exchange.isNamed ||= step.client !== undefined;
     if (exchange.steps.length < STEPS_MAX) exchange.steps.push(step);
     this.#queue.set(id, exchange);
@@ -407,6 +415,8 @@ export class Replay {
     const request = this.requests.find((one) => one.exchange === id);
     if (request && request.outcome !== 'pending' && request.shownAt <= this.endedAt)
       this.interrupted = request;
+    if (id.startsWith('handoff') && exchange.hasChange && steps.every(isEarlier))
+      this.interruptedHandoff = key;
     // The current exchange has shown its key already, and the visitor may have chosen another since.
     if (isCurrent) return;
     // The ring is being updated, and showing a key updates it again.

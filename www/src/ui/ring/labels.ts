@@ -136,7 +136,7 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
       isHint && run.snap?.ring.quorum === 'strict' && 'not counted',
       copy.isDown && (live ? 'killed' : 'down'),
       (state === 'stale' || (state === 'concurrent' && !isHint)) &&
-        (live && state === 'concurrent' && versions.length < view.alive.length
+        (live && state === 'concurrent' && !copy.isDown && versions.length < view.alive.length
           ? `${versions.length} of ${view.alive.length} siblings`
           : isPair
             ? '2 versions'
@@ -145,9 +145,9 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
     const note = notes.filter(Boolean).join(', ');
     const status = note ? [role.replace(/^replica ?/, ''), note] : [role];
     const owner = detail.isNamed && run.nodeName(node);
-    const text = [owner, ...status, detail.hasPlaces && live?.places[node]]
-      .filter(Boolean)
-      .join(' · ');
+    // A longer note leaves no room for the place.
+    const hasPlace = detail.hasPlaces && note.length <= 'concurrent'.length;
+    const text = [owner, ...status, hasPlace && live?.places[node]].filter(Boolean).join(' · ');
     const clocks = detail.hasClocks && !isHint ? clockOf : undefined;
     return {
       node,

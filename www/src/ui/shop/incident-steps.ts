@@ -234,7 +234,14 @@ function partialCatchUp(account: Account): Step | undefined {
 function catchingUp(account: Account): Step {
   const { incident, phase, report } = account;
   const all = phase === 'fault' ? report.health.outstanding.down : absentees(incident);
-  const nodes = incident.causes.every(nodeOf) ? all : [];
+  // A repair without hints may have gone either way: the node that was down may have given the data.
+  const kinds = workOf(report, account.hasHandoff, () => true).map(({ kind }) => kind);
+  const isEitherWay =
+    phase !== 'fault' &&
+    account.hasHandoff &&
+    kinds.join() === 'repair' &&
+    emptiedNodes(incident.causes).length === 0;
+  const nodes = incident.causes.every(nodeOf) && !isEitherWay ? all : [];
   const title = catchUpTitle(account, nodes, phase === 'over');
   if (phase !== 'fault') return progress(account, title, nodes.length > 0 ? nodes : undefined);
   return partialCatchUp(account) ?? { title, details: [conditionOf(account)], state: 'later' };

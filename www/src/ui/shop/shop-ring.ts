@@ -101,6 +101,8 @@ export interface Pictures {
   silentFailure(node: string): Promise<void>;
   /** What that picture has last shown. */
   findings: Detection | undefined;
+  /** A write on held nodes, and what a kill has last done to one. */
+  liveWrite?: { open(): void; result: string };
 }
 
 /** A data centre or, in a real ring without zones, a host. */

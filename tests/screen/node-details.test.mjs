@@ -1,0 +1,53 @@
+// What the page shows of one real node, against that node's journal.
+
+import { beforeAll, expect, test } from 'vitest';
+import { summaryOf } from '../../www/src/live/observing/node-summary';
+import { loadModule } from '../stack/world.mjs';
+import { fromJournal } from './shop.mjs';
+import { CART, settingsOf, withVisit } from './visit.mjs';
+
+beforeAll(loadModule);
+
+const HOSTS = [
+  ['worker', 'a worker in this tab', 'BroadcastChannel'],
+  ['durable-object', 'a Durable Object', 'WebSocket'],
+];
+
+test.each(HOSTS)('the details of a %s agree with its store', (hosts, place, transport) =>
+  withVisit({ seed: 0, hosts, settings: settingsOf(0) }, async (one) => {
+    const { ring, commands, world } = one;
+    const [first, second, victim] = one.truth().replicas;
+    await one.run('kill', () => commands.fault(victim, 'kill'));
+    for (const [value, via] of Object.entries({ tea: first, jam: second })) {
+      await one.run('put', () => commands.request({ kind: 'put', key: CART, value, via }).done);
+    }
+    await world.scheduler.pass(3_000);
+    const summary = (member) => summaryOf(member, CART, ring.reports.names);
+    expect(summary(ring.member(victim))).toEqual({ place, is: 'killed', hasLostDisk: false });
+
+    const running = ring.members.filter(({ name }) => name !== victim);
+    for (const member of running) {
+      const machine = world.machine(member.name);
+      const { keys, hints } = fromJournal(machine, (peer) => peer.state());
+      const { copies, links, ...rest } = summary(member);
+      const suspects = machine.status().members.flatMap((it) => (it.is_up ? [] : it.name));
+      const counts = { keys: Object.keys(keys).length, hints: hints.length };
+      expect(rest).toEqual({ place, is: 'running', suspects, ...counts });
+      expect(copies.map(({ hintFor, versions }) => [hintFor, versions])).toEqual([
+        ...(keys[CART] ? [[undefined, keys[CART]]] : []),
+        ...hints.map((hint) => [hint.for, hint.versions]),
+      ]);
+      const others = running.flatMap(({ name }) => (name === member.name ? [] : name));
+      expect(links).toEqual([{ transport, nodes: expect.arrayContaining(others) }]);
+    }
+    const copies = running.flatMap((member) => summary(member).copies);
+    expect(copies.some(({ versions }) => versions.length === 2)).toBe(true);
+    expect(copies.some(({ hintFor }) => hintFor === victim)).toBe(true);
+
+    if (hosts !== 'worker') return;
+    const { observed } = ring.member(first);
+    const report = { ...observed.report, sockets: undefined };
+    const older = summary({ ...ring.member(first), observed: { ...observed, report } });
+    expect(older.links.map((link) => link.transport)).toEqual(['']);
+  }),
+);

@@ -1,0 +1,42 @@
+/** The kill of a real coordinator in the middle of a write: its offer, and what it has shown. */
+
+import type { Commands } from '../../live/acting/commands';
+import { canHold } from '../../live/acting/ring-hold';
+import type { LiveRing } from '../../live/ring';
+import { Cart } from '../../narrator/cart';
+import type { Narration, Statement } from '../../narrator/statements';
+import { listOf } from '../../state/name-lists';
+import type { Question } from './confirmations';
+import { perform } from './narration';
+
+/** With these, Ann has seen the cart as it is, and nothing is open. */
+const AT_REST: readonly Statement['is'][] = ['placement', 'stored', 'handed-off'];
+
+/** Returns the first minute's what-if, if the ring is whole and can be held. */
+export function whatIfOffer(
+  ring: LiveRing,
+  commands: Commands,
+  { statement, action }: Narration,
+): Question['action'] | undefined {
+  const { run, members, client, held } = ring;
+  const isWatched = held?.phase.is === 'over' && held.phase.reason === 'watched';
+  const isWhole = members.every(({ state }) => state === 'up') && canHold(ring) && !isWatched;
+  if (!run.snap || run.snap.ring.n < 2 || !action || !isWhole || !AT_REST.includes(statement.is))
+    return undefined;
+  const cart = new Cart(run, run.snap, client.requests);
+  const node = cart.coordinator(cart.nodes('up'));
+  if (!node) return undefined;
+  const inMidAir = () => commands.fault(node, 'kill');
+  return {
+    label: `What if ${node} dies during a write?`,
+    run: () => perform(ring, commands, cart.add(node), { inMidAir }),
+  };
+}
+
+/** Returns '' unless a node was killed during the latest held write. */
+export function killedWriteText({ held }: LiveRing): string {
+  const { kind, outcome } = held?.op ?? {};
+  if (!held?.downNodes.has(held.disturbance?.node ?? '') || kind !== 'put') return '';
+  const heard = outcome === 'ok' ? 'succeeded' : outcome === 'timeout' && 'timed out';
+  return heard ? `With ${listOf([...held.downNodes])} killed, Ann’s write ${heard}.` : '';
+}
