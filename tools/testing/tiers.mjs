@@ -123,6 +123,7 @@ export const TIERS = {
       spec('lessons/course', 'Continue resumes the step'),
       spec('lessons/course', 'a teacher'),
       spec('lessons/course', 'a search leads to a step'),
+      spec('lessons/course', 'a hit of the search'),
       spec('lessons/detour', 'presented'),
       spec('lessons/double-press', 'a double tap on Next'),
       spec('lessons/double-press', 'on Put writes once'),

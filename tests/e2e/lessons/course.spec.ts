@@ -199,3 +199,10 @@ test('a teacher jumps to a part of the lecture, looks up a lesson, and resumes',
   await page.keyboard.press('PageDown');
   await expect(told).toContainText('anti-entropy');
 });
+
+test('a hit of the search opens the screen that it quotes', async ({ page }) => {
+  await page.goto('/?course');
+  await page.getByRole('searchbox').fill('address on an envelope');
+  await button(page, /^Step 2\.4/).click();
+  await expect(lesson(page)).toContainText('Like the address on an envelope');
+});

@@ -51,6 +51,8 @@ interface Options {
   forgetsCourse?: boolean;
   /** The step, counted from 0, at which a guide opens if it is not resumed. */
   step?: number;
+  /** Which of that step's screens opens, counted from 0. */
+  screen?: number;
   /** Whether a lesson is shown as a lecture. By default, a lecture continues. */
   isPresented?: boolean;
   /** Whether a lesson that starts belongs to the lecture of 45 minutes. */

@@ -41,9 +41,11 @@ export function passageList(ui: UiState, hits: readonly Hit[]): TemplateResult {
   const item = ({ title, source, href, excerpt }: Hit) => {
     const text = excerpt.map((part, i) => (i % 2 ? html`<mark>${part}</mark>` : part));
     const content = html`<b>${title}</b> <small>${source}</small> <span>${text}</span>`;
-    const [, lesson, step] = /\?lesson=(\d+)&step=(\d+)/.exec(href) ?? [];
+    const [, lesson, step, screen = 1] =
+      /\?lesson=(\d+)&step=(\d+)(?:&screen=(\d+))?/.exec(href) ?? [];
+    const to = { ...toStep(Number(lesson), Number(step)), screen: Number(screen) - 1 };
     return lesson
-      ? html`<button class="offer" @click=${ui.link(toStep(Number(lesson), Number(step)))}>${content}</button>`
+      ? html`<button class="offer" @click=${ui.link(to)}>${content}</button>`
       : html`<a class="offer" href=${MANUAL + href} target=${window === top ? '_blank' : nothing}>${content}</a>`;
   };
   return html`<section class="group passages"><h3>Passages</h3>

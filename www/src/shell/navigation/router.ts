@@ -4,6 +4,7 @@
  */
 
 import type { App } from '../../state/app';
+import { screensOf } from '../../state/content/screens';
 import {
   isInCourse,
   isOnSixNodes,
@@ -148,6 +149,7 @@ export class Router {
     const isSameStory = isSame(to.story, ui.stories?.bookmark());
     if (to.story !== undefined && !isSameStory) await ui.stories?.leave();
     const { resumed, story: own } = to.subject ? await this.#enterSubject(to, to.subject) : {};
+    if (to.screen) await guide.jump(guide.at, (step) => screensOf(step).slice(to.screen));
     if (to.forgetsCourse) this.visits.all = this.visits.all.filter((it) => !isInCourse(it.subject));
     // The user may have pressed Present while the lesson's first step was still opening.
     const isWanted = wasPresented || (!resumed && guide.isPresented);
