@@ -89,6 +89,18 @@ test('every file and scenario exists, and has the item that is said to be in it'
   check(/scenario=([\w-]+)/g, (name) => existsSync(inRoot(`www/content/scenarios/${name}.json`)));
 });
 
+test('each link of the path of one write leads to a file that defines its name', () => {
+  const links = [
+    ...read('docs/contributing/one-write.md').matchAll(/\[`([#\w:]+)`\]\(\.\.\/\.\.\/(.*?)\)/g),
+  ];
+  assert.ok(links.length > 20);
+  for (const [, name, path] of links) {
+    const item = name.split('::').at(-1);
+    const definition = RegExp(`(fn|function|struct) ${item}\\b|^  ${item}\\(.*\\{$`, 'm');
+    assert.match(read(path), definition, `${path} does not define ${name}`);
+  }
+});
+
 test('only the table of releases names commits', () => {
   check(/`((?=\w*\d)[\da-f]{7,8})`/g, (_, page) => page === 'docs/contributing/formats.md');
 });
