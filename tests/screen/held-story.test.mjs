@@ -47,6 +47,17 @@ test('the what-if kills A in mid-write, and a read says that the write took effe
     await says(one, /returned “milk”.* So Ann’s write took effect, although it timed out/, 0);
   }));
 
+test('the what-if is not offered while a node is down', () =>
+  withCart(async (one) => {
+    const offer = () => whatIfOffer(one.ring, one.commands, one.narration());
+    expect(offer()).toBeDefined();
+    // F is no replica, so the cart is at rest after the write.
+    await fault(one, 'F');
+    await one.world.scheduler.pass(500);
+    await one.press();
+    expect([one.narration().statement.is, offer()]).toEqual(['stored', undefined]);
+  }));
+
 test('a read says that it missed the write, and anti-entropy is named with its source', () =>
   withCart(async (one) => {
     await killBeforeSending(one);
@@ -86,6 +97,18 @@ test('a refill is named', () =>
     await one.world.scheduler.pass(1_000);
     await fault(one, 'B', 'restart');
     await says(one, /^Anti-entropy refilled B from [AC]\./);
+  }));
+
+test('a repair is no longer named after the next request', () =>
+  withCart(async (one) => {
+    await killBeforeSending(one);
+    await fault(one, 'A', 'restart');
+    await one.world.scheduler.pass(1_500);
+    for (const isRepaired of [true, false]) {
+      await pauseAfter(one, 0, READ);
+      await finish(one);
+      expect(caption(one).includes('Read repair updated'), caption(one)).toBe(isRepaired);
+    }
   }));
 
 test('Bob’s write across a partition says that it made siblings, on cards that fit', () =>

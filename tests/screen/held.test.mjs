@@ -320,6 +320,16 @@ test.each(Object.keys(ENDINGS))('a hold ends, loses nothing, and says “%s”',
   }),
 );
 
+test('the messages that are in mid-air when a hold ends reach their receivers', () =>
+  withCart(async (one) => {
+    const op = await pauseAfter(one, 1);
+    expect(holdersOf(one, 'milk')).toEqual(['A']);
+    await one.run('end', () => one.ring.held.end('gossip'));
+    // Too soon for a timeout, after which fallback nodes would make up for a loss.
+    await one.world.scheduler.pass(50);
+    expect([op.outcome, holdersOf(one, 'milk')]).toEqual(['ok', [...'ABC']]);
+  }));
+
 test('a ring that another page watches is not held', () =>
   withCart(async (one) => {
     await one.world.openPage();

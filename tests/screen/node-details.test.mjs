@@ -44,6 +44,9 @@ test.each(HOSTS)('the details of a %s agree with its store', (hosts, place, tran
     expect(copies.some(({ versions }) => versions.length === 2)).toBe(true);
     expect(copies.some(({ hintFor }) => hintFor === victim)).toBe(true);
 
+    // Until the node reports on a newly selected key, the cart's versions do not stand in for it.
+    expect(summaryOf(ring.member(first), 'other', ring.reports.names).copies).toBeUndefined();
+
     if (hosts !== 'worker') return;
     const { observed } = ring.member(first);
     const report = { ...observed.report, sockets: undefined };

@@ -127,3 +127,29 @@ test.each([
   },
   120_000,
 );
+
+test('a write that a read did not find can still appear only until it is superseded', async () => {
+  const { sim, id, issue, tell } = await start({
+    down: '',
+    via: 'A',
+    older: undefined,
+    settings: {},
+  });
+  const send = (command) => {
+    const op = issue(command);
+    sim.seek(sim.op(op).started_ms + 6000);
+    return op;
+  };
+  issue(FAULTS.isolate('A'));
+  sim.seek(SENT_MS + 6000);
+  expect(sim.op(id).outcome).toBe('timeout');
+  const read = send({ get: { key: CART, via: 'B', client: 'Ann' } });
+  const told = () => tell({ request: sim.op(read) });
+  expect(told()).toContain('did not find Ann’s write, which timed out but can still appear.');
+
+  // A keeps its copy, but the other side now has a successor.
+  const context = send({ get: { key: CART, via: 'A', r: 1 } });
+  send({ put: { key: CART, value: 'milk, eggs', via: 'B', context } });
+  expect(told()).toContain('did not find Ann’s write, which timed out.');
+  sim.free();
+});
