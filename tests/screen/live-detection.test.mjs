@@ -269,3 +269,17 @@ test('ages stand still during a hold, and do not count it afterwards', () =>
     for (const [i, share] of shares().entries()) expect(share - before[i]).toBeLessThan(0.15);
     await watcher.until(() => watcher.suspicions.split(' ').length === 5);
   }));
+
+test('the skip to a client’s timeout does not age the nodes’ news', () =>
+  withVisit({ seed: 0, hosts: 'worker', settings: settingsOf(0) }, async (one) => {
+    const watcher = new Watcher(one);
+    await one.world.scheduler.pass(5_000);
+    const op = await pauseAfter(one, 1);
+    await one.run('kill', () => one.commands.fault('A', 'kill'));
+    await finish(one);
+    expect(op.outcome).toBe('timeout');
+    await one.world.scheduler.pass(1_000);
+    const ages = watcher.marks.badges.map(({ seconds }) => seconds);
+    expect(ages).toHaveLength(5);
+    expect(Math.max(...ages)).toBeLessThan(8);
+  }));
