@@ -181,6 +181,7 @@ export const MOVED_SECTIONS: Record<string, Record<string, string>> = {
     'add-a-route-or-a-command': 'contributing.html#add-a-part',
     'workers-of-one-browser': 'live-ring.html#requests-and-transports',
     'classroom-storage': 'browser-storage.html#browser-storage',
+    'a-held-ring': 'page.html#a-held-ring',
   },
   'storage.html': { storage: 'protocol.html#the-durability-rule' },
   'stories.html': {
