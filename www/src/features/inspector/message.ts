@@ -7,11 +7,9 @@ import { duration, seconds } from '../../state/text';
 import { cards } from '../../ui/cards';
 import { inlineGlyph } from '../../ui/glyph-svg';
 import { glyphOf } from '../../ui/glyphs';
+import { row } from '../../ui/rows';
 
 type Deps = Pick<App, 'run' | 'ui'>;
-
-const row = (name: string, what: unknown) =>
-  html`<div class="rr two"><b>${name}</b> <span class="what">${what}</span></div>`;
 
 /** All that is held, so that nothing is forgotten. */
 function held(app: Deps): TemplateResult | typeof nothing {

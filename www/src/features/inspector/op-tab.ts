@@ -11,13 +11,12 @@ import { GLYPHS } from '../../ui/glyphs';
 import { markIcon } from '../../ui/marks';
 import { nodeTag } from '../../ui/node-tag';
 import { outcome } from '../../ui/outcome';
+import { row } from '../../ui/rows';
 import { why } from './why';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions'>;
 
 function details(app: Deps, op: OpView): TemplateResult {
-  const row = (name: string, what: unknown) =>
-    html`<div class="rr two"><b>${name}</b> <span class="what">${what}</span></div>`;
   const kind = op.definite ? 'It never took effect.' : 'It may have taken effect.';
   return html`<section>
     ${op.value === undefined ? nothing : row('value', html`<code>${valueText(op.value)}</code>`)}
