@@ -150,7 +150,7 @@ test('a teacher finds homework and the lecture without unfolding or scrolling', 
   await button(page, /^Present a lecture/).click();
   await expect(page.locator('.wall .lecture-slide li')).toHaveCount(8);
   await page.keyboard.press('PageDown');
-  await expect(page.locator('.wall .told')).toContainText('key-value store');
+  await expect(page.locator('.wall .told')).toContainText('millions of shopping carts');
   await expect(page.locator('.app :focus-visible')).toHaveCSS('box-shadow', 'none');
 });
 
