@@ -47,7 +47,12 @@ export function face(shown: () => App | undefined): Playground {
       return ready;
     },
     load: (scenario) => change((app) => app.actions.load(scenario as ScenarioJson | string)),
-    command: (command) => change((app) => app.actions.command(command)),
+    command: (command) =>
+      act((app) => {
+        // The shop runs on behind a menu, so its reader may keep it open.
+        if (app.playback.player.isHeld()) app.ui.emit('script');
+        return app.actions.command(command);
+      }),
     seek: (ms) => advance((app) => app.playback.seek(ms)),
     run: () =>
       advance(async ({ ui, playback }) => {

@@ -12,7 +12,8 @@ import type { Theme } from '../ui/theme.js';
  *
  * A reader's fault or request is part of the run, except outside the tasks of a built-in lesson, or
  * of a scenario with `"detours": true`. There it is a detour, which `state` and `digest` describe
- * while it lasts. A call that advances or changes the run undoes it first, and closes a node's menu.
+ * while it lasts. A call that advances or changes the run undoes it first, and closes a node's menu
+ * that holds the clock.
  */
 export interface Playground {
   /**
