@@ -96,7 +96,7 @@ export async function firstClick(page, { url }, link) {
 
 async function lesson(page, { url }) {
   await page.goto(`${url}?lesson=10&step=2`, { waitUntil: 'commit' });
-  return { lesson_ms: await timeOf(page, '.step-figure[aria-busy=false] .finding') };
+  return { lesson_ms: await timeOf(page, '.step-figure[aria-busy=false] .drawing') };
 }
 
 /** Throws unless a visit to the first screen makes a lesson work without the host. */

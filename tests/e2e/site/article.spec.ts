@@ -58,7 +58,7 @@ const TRIES: Record<string, (figure: Locator) => Promise<void>> = {
   },
   async 'Vector clocks'(figure) {
     await press(figure, /Ann.* B$/, /Bob.* C$/);
-    await shows(figure, 'are siblings');
+    await shows(figure, 'V3 and V4 are concurrent');
     await press(figure, 'Read as Ann', /Ann.* A$/);
     await shows(figure, 'returns only V5');
   },

@@ -4,7 +4,7 @@ import { test as base, expect, type Page } from '@playwright/test';
 import { StaticHost } from '../../bench/static-host.mjs';
 
 const ENGINE = /dynamo_playground.*\.wasm$/;
-const FIGURE = '.step-figure[aria-busy=false] .finding';
+const FIGURE = '.step-figure[aria-busy=false] .drawing';
 
 const test = base.extend<{ site: { host: StaticHost; page: Page } }>({
   site: async ({ playwright, launchOptions }, use) => {
