@@ -105,7 +105,9 @@ test('whichever node is killed, the next one clockwise stores the hint', async (
     await ring.node(name).click();
     await page.getByRole('group', { name: 'Actions for' }).getByText(`Kill ${name}`).click();
     if (place >= 3) {
-      await expect(page.getByTestId('caption')).toContainText(`does not belong on ${name}`);
+      await expect(page.getByTestId('caption')).toContainText(
+        new RegExp(`news of ${name} .* no part in the cart`),
+      );
       await ring.button('Kill C').click();
     }
     const replica = place < 3 ? name : 'C';

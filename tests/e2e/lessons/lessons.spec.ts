@@ -118,7 +118,7 @@ test('Play goes from screen to screen, stops at a question, and a reload changes
   await expect(moment).toHaveText(before);
   await lesson.nextButton.click();
   await lesson.read(HASHING.guide[2]?.after);
-  await lesson.told('a read is not forwarded.');
+  await lesson.told('Any node may coordinate a read.');
 });
 
 test('a task that is half done stays half done after a reload, and says when it is lost', async ({
