@@ -75,11 +75,14 @@ export class LiveHeader {
       return 'Five clients and five fresh nodes. Your own ring is not touched.';
     if (recordingLabelPlace(this.options.ring) === 'header') return html`<b>A recording</b>`;
     if (screen === 'shop') return members.length > 0 ? count(members.length, 'real node') : '';
-    if (isShared(this.options.ring))
-      return 'Another tab uses this ring, so requests are recordings.';
-    const subject = local?.names.includes(ownName)
-      ? `This tab is node ${ownName} of a live ring.`
-      : 'Real nodes.';
+    const isNode = local?.names.includes(ownName);
+    if (isShared(this.options.ring)) {
+      const cause = isNode
+        ? `This tab is node ${ownName} of a shared ring`
+        : 'Another tab uses this ring';
+      return `${cause}, so requests are recordings.`;
+    }
+    const subject = isNode ? `This tab is node ${ownName} of a live ring.` : 'Real nodes.';
     return `${subject} Messages are shown slowly.`;
   }
 
