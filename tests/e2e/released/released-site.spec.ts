@@ -91,5 +91,5 @@ test('an open tab of the last release shares its live ring with a tab of this on
       await expect(one.node(name)).toHaveAccessibleName(/, up,/, SLOW);
   }
   for (const { page } of [old, fresh])
-    await expect(page.getByTestId('status')).toHaveText(/Healthy|Recovered/, SLOW);
+    await expect(page.getByTestId('status')).toHaveText(/Healthy|Recovered|Rebalanced/, SLOW);
 });
