@@ -30,9 +30,8 @@ async function read(): Promise<Sight> {
       one.checkVisibility({ visibilityProperty: true }),
     );
   const text = (selector: string) => all(selector)[0]?.innerText.replace(/\s+/g, ' ') ?? '';
-  const typed = all('.cm-content, textarea').map(
-    (one) => Reflect.get(one, 'value') ?? one.innerText,
-  );
+  // An editor also shows errors between its lines, and they can quote a note.
+  const typed = all('.cm-line, textarea').map((one) => Reflect.get(one, 'value') ?? one.innerText);
   const notes =
     typed
       .join()
@@ -52,7 +51,10 @@ async function read(): Promise<Sight> {
   }
   const run = JSON.parse(await Reflect.get(host, 'playground').scenario());
   const isBusy = root.querySelector(':is(.app, .menu, .step-figure, .puzzle)[aria-busy=true]');
-  if (isBusy || all('p').some((one) => /^(Loading|Working|Generating.*)…$/.test(one.innerText)))
+  if (
+    isBusy ||
+    all('p').some((one) => /^(Loading|Working|Checking|Generating.*)…$/.test(one.innerText))
+  )
     throw new Error(`busy: ${isBusy?.className}`);
   const page = text('#menu-title, .cover-head h1');
   if (page) {
