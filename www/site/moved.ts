@@ -144,6 +144,8 @@ export const MOVED_SECTIONS: Record<string, Record<string, string>> = {
     'the-lesson-runner': 'page.html#layers',
     views: 'contributing.html#add-a-part',
     subjects: 'page.html#navigation',
+    marks: 'page.html#geometry-and-text-size',
+    'speech-focus-and-translation': 'page.html#geometry-and-text-size',
     'the-account-of-a-request': 'page.html#the-narrator',
   },
   'performance.html': {
