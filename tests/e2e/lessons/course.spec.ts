@@ -163,7 +163,7 @@ test('a teacher jumps to a part of the lecture, looks up a lesson, and resumes',
   const fontSizeOf = (text: Locator) => text.evaluate((it) => getComputedStyle(it).fontSize);
   await page.goto('/?course');
   await button(page, /^Present a lecture/).click();
-  await button(page, /^Who notices a stale copy/).click();
+  await button(page, /^Who notices an outdated copy/).click();
   for (const text of ['Hints can get lost', 'read repair']) {
     await expect(told).toContainText(text);
     await page.keyboard.press('PageDown');

@@ -79,7 +79,7 @@ test('in the lecture, the speaker’s window has the minutes of the part', async
   await page.getByRole('button', { name: /^Present a lecture/ }).click();
   await page.getByRole('button', { name: 'How does a node catch up?' }).click();
   const lesson = new Reader(new Playground(page));
-  await lesson.told('only C was down');
+  await lesson.told('Only C is down');
   const [first, second, third] = LECTURE_PARTS.map(({ minutes }) => minutes);
   const end = (first ?? 0) + (second ?? 0) + (third ?? 0);
   const speaker = await speakerOf(lesson);

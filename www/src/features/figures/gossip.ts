@@ -87,7 +87,7 @@ function outlook(result: Gossip): string {
     if (pulls(latest) === 0) return called;
     return `${called} Dotted arrows: ${count(pulls(latest), 'node')} made the call, and heard the news in reply.`;
   }
-  return 'Each node calls one random peer a round, and they swap tables. So a node also tells whoever calls it.';
+  return 'In each round, every node calls another at random. They swap tables, so news travels both ways.';
 }
 
 function roundCaption(result: Gossip): TemplateResult {

@@ -18,7 +18,7 @@ const NEW_MARKS: Record<string, { start?: Entry[]; end?: Entry[] }> = {
       ['↻', 'clockwise'],
     ],
     end: [
-      ['forwarded', 'forwarded, or answer'],
+      ['forwarded', 'forwarding, or a reply'],
       ['request', 'copies'],
       ['■', 'the W = 2 nodes that Ann waited for'],
     ],

@@ -66,7 +66,7 @@ export const LECTURE_PARTS: readonly LecturePart[] = [
     lesson: 8,
     steps: [5, 6, 7],
     minutes: 5,
-    question: 'Who notices a stale copy?',
+    question: 'Who notices an outdated copy?',
     answer: 'Read repair and anti-entropy update stale replicas.',
   },
   {
