@@ -82,7 +82,7 @@ test('upright paper has the rings, their key and the sentence', async ({ page })
 test('a presented lesson takes the same share of 4K as of full HD', async ({ page }) => {
   await page.setViewportSize({ width: 1920, height: 1080 });
   await animations(page, 'skip');
-  await page.goto('/?lesson=3');
+  await page.goto('/?lesson=3&step=2');
   await page.getByRole('button', { name: 'Present' }).click();
   const question = page.locator('.wall .question');
   const usual = await boxOf(question);

@@ -78,6 +78,7 @@ test('a step is paused and continued by its button, and by Space', async ({ page
   await animations(page, 'hold');
   await page.goto('/?lesson=3');
   const ring = new Playground(page);
+  await ring.button('Next').click();
   await page.getByRole('button', { name: /D delivers its copy/ }).click();
   await ring.button('Continue').click();
   await page.locator('.guide').focus();

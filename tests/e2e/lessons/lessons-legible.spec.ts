@@ -1,6 +1,7 @@
 /**
  * Every lesson from its first step to its last, with its task done by hand. Each screen must show its
- * text, and its labels must be legible on a laptop, a phone and a projector.
+ * text, and its labels must be legible on a laptop, a phone and a projector. In the core, no screen
+ * may scroll on the phone or the projector.
  */
 
 import { expect } from '@playwright/test';
@@ -15,7 +16,10 @@ import { sweep, type Tools } from '../support/sweep';
 
 const SIZES = { PHONE: LOW_PHONE, LAPTOP, PROJECTOR };
 
-test.use({ viewport: LAPTOP });
+const CORE_LESSONS = 7;
+
+// Touch makes the controls as large as on a real phone.
+test.use({ viewport: LAPTOP, hasTouch: true });
 
 /** One state of a lesson: the button that leads to it, and the texts that it must show. */
 interface State {
@@ -65,8 +69,14 @@ function ownStatesOf(file: string, { say, ask, quiz, do: task, look }: Step, i: 
   return [opening('question', quiz.question), { ...over, ...answer }];
 }
 
-async function walk(tools: Tools, { states, sizes }: { states: State[]; sizes: typeof SIZES }) {
-  const { find, gone, has, press, resize, checkDrawing, checkPhone } = tools;
+interface Walk {
+  states: State[];
+  sizes: typeof SIZES;
+  mustFit: boolean;
+}
+
+async function walk(tools: Tools, { states, sizes, mustFit }: Walk) {
+  const { find, gone, has, press, resize, checkDrawing, checkFit, checkPhone } = tools;
   const READY = {
     question: ['.lesson .choice[aria-disabled=false]', ''],
     task: ['.lesson .skip', ''],
@@ -80,6 +90,7 @@ async function walk(tools: Tools, { states, sizes }: { states: State[]; sizes: t
     for (const text of texts) await find('.lesson', text);
     await find(READY[kind][0], READY[kind][1]);
     await checkPhone(name, sizes.PHONE);
+    if (mustFit) await checkFit(name, sizes.PHONE);
     if (!has('.lesson.text-only')) await checkDrawing(name, [sizes.PHONE, sizes.LAPTOP]);
     if (!isPresented) continue;
     resize(sizes.PROJECTOR);
@@ -89,6 +100,7 @@ async function walk(tools: Tools, { states, sizes }: { states: State[]; sizes: t
     if (name === '10-5') await find('.centre', /after (8\.[5-9]|9\.[0-4]) s/);
     if (kind === 'task') await gone('.desk');
     await checkDrawing(name, [sizes.PROJECTOR]);
+    if (mustFit) await checkFit(name, sizes.PROJECTOR);
     resize(sizes.LAPTOP);
     await press(/^End presenting$/);
     await find('.lesson button', /^Present$/);
@@ -111,7 +123,7 @@ for (const [i, lesson] of LESSONS.entries()) {
     for (const state of all) {
       states.push(state);
       if (state !== audited && state.kind !== 'task' && state !== all.at(-1)) continue;
-      await sweep(page, { states, sizes: SIZES }, walk);
+      await sweep(page, { states, sizes: SIZES, mustFit: i < CORE_LESSONS }, walk);
       states = [];
       if (state === audited) expect(await violations(page)).toEqual([]);
       if (state.kind !== 'task') continue;

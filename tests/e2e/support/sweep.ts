@@ -95,6 +95,19 @@ function toolsOf(checks: typeof CHECKS, faults: string[]) {
       faults.push(...checks.phoneFaults(host).map((fault) => `${state}: ${fault}`));
     },
 
+    /** Records by how much the page, or the lesson's panel, scrolls at this size. */
+    async checkFit(state: string, size: Size): Promise<void> {
+      resize(size);
+      await frame().then(frame);
+      const panes = visible('.guide').filter(
+        (one) => getComputedStyle(one).overflowY !== 'visible',
+      );
+      const excess = () =>
+        Math.max(...[host, ...panes].map((one) => one.scrollHeight - one.clientHeight));
+      if (await poll(() => excess() <= 1, faults.length > 0 ? 200 : 3000)) return;
+      faults.push(`${size.width}-${state}: scrolls by ${excess()} px`);
+    },
+
     /** Records the controls that cannot be pressed at the present size. */
     async checkControls(state: string): Promise<void> {
       faults.push(...(await checks.unreachableControls(host)).map((fault) => `${state}: ${fault}`));

@@ -75,7 +75,7 @@ test.each([
 
 test.each([
   [1, 11, '2.1 -1'],
-  [2, 8, '3.1 asked'],
+  [2, 8, '3.1 -1'],
   [6, 11, '8.5 -2'],
 ])('one that was stored at the exam question %i.%i goes on to %s', async (lesson, step, next) => {
   const tab = await openTab();
@@ -92,7 +92,7 @@ const RELEASED = new URL(
 );
 
 test.each([
-  ['recap', '2.7 over', '3.1 asked'],
+  ['recap', '2.7 over', '3.1 -1'],
   ['question', '5.3 asked', '5.3 over'],
   ['summary', 'summary', 'summary'],
 ])('one that 0826de50 stored at a %s opens at %s, and goes on to %s', async (name, same, next) => {
