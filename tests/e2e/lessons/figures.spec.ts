@@ -60,6 +60,8 @@ test('in a lecture, the keyboard works the quorums, and the clicker goes on', as
   await page.keyboard.press('PageDown');
   await expect(page.locator('.lesson')).toContainText('Take W = 1');
   await page.keyboard.press('PageDown');
+  await expect(page.locator('.lesson')).toContainText('But another replica');
+  await page.keyboard.press('PageDown');
   await button(page, /^Read from C/).press('Enter');
   await expect(finding(page)).toContainText('Stale read');
   for (const name of ['W', 'R']) await page.getByRole('slider', { name }).press('ArrowRight');
@@ -119,6 +121,7 @@ test.describe('on a phone', () => {
     await expect(finding(page)).toContainText('V3 and V4 are concurrent');
     await next.tap();
     await reader.read(CLOCKS[1]?.after);
+    await reader.read(CLOCKS[2]?.before);
     await expect(page.locator('.figure-goal')).toContainText('merge');
     await button(page, 'Read as Ann').tap();
     await write('A');
