@@ -93,7 +93,7 @@ const RULES = [
       wasTold(witness, holder, owner, word, from) && isOnWay(witness, holder, owner, verb),
   ],
   [
-    /^(\w+) (does|did) not suspect (\w+), so its hint le(?:aves|ft) at its next regular try\.$/,
+    /^(\w+) (does|did) not suspect (\w+), so it sen(?:ds|t) its hint on a timer that fires every second\.$/,
     (witness, holder, verb, owner) =>
       !witness.suspicion(holder, owner) &&
       !witness.told(holder, owner) &&

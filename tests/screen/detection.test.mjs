@@ -255,8 +255,9 @@ test('six presses tell of gossip, a suspicion, a timeout, and what lets each hin
   );
   expect([...new Set(leaving)].sort()).toEqual(['D to C', 'E to B']);
   expect(one.caption).toMatch(
-    /D’s hint left after .* E did not suspect B, so its hint left at its next regular try\.$/,
+    /D’s hint left after .* E did not suspect B, so it sent its hint on a timer that fires every second\.$/,
   );
+  expect(one.run.settings.handoff_interval_ms).toBe(1_000);
   expect(one.marks.deliveries).toHaveLength(1);
   expect(labelOf(one.narration.action)).toBe('Take the course');
   expect(one.played_ms).toBeLessThan(40_000);
@@ -326,7 +327,7 @@ test('a script’s kill starts no passage, and D’s card then names both of its
   expect(lines).toEqual(['hint for B', 'milk, eggs, jam', 'older hint for C']);
   await one.press('Restart both');
   expect(one.frames[0].caption).toContain(
-    'D does not suspect B, so its hint leaves at its next regular try.',
+    'D does not suspect B, so it sends its hint on a timer that fires every second.',
   );
 });
 

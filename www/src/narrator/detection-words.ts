@@ -65,11 +65,11 @@ export function dueHint(reason: HintReason): string {
   if (reason.is === 'suspected') return `${holder} still suspects ${owner}, so its hint waits.`;
   return reason.is === 'told'
     ? `${holder} can deliver its hint, because ${newsOf(reason)}.`
-    : `${holder} does not suspect ${owner}, so its hint leaves at its next regular try.`;
+    : `${holder} does not suspect ${owner}, so it sends its hint on a timer that fires every second.`;
 }
 
 /** Says what let a hint leave. */
 export const deliveredHint = (reason: HintReason): string =>
   reason.is === 'told'
     ? `${markNode(reason.holder)}’s hint left after ${newsOf(reason)}.`
-    : `${markNode(reason.holder)} did not suspect ${markNode(reason.owner)}, so its hint left at its next regular try.`;
+    : `${markNode(reason.holder)} did not suspect ${markNode(reason.owner)}, so it sent its hint on a timer that fires every second.`;
