@@ -242,3 +242,14 @@ test('it works with a clicker, by ear and on a phone, and each ring keeps its ad
   await page.getByRole('link', { name: 'Shop on real nodes' }).click();
   await expect(page).toHaveURL(/\?live=shop$/);
 });
+
+for (const address of ['/?live=shop', '/?explore']) {
+  test(`a low phone shows every thing to try at ${address}`, async ({ page }) => {
+    await page.setViewportSize({ width: 390, height: 664 });
+    await LiveShop.open(page, address);
+    await page.locator('.task-menu summary').click();
+    const entries = page.locator('.task-menu button');
+    await expect(entries.nth(6)).toBeVisible();
+    for (const entry of await entries.all()) await expect(entry).toBeInViewport({ ratio: 0.99 });
+  });
+}
