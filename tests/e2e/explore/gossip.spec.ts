@@ -149,3 +149,32 @@ for (const lesson of [10, 11]) {
     await new Gossip(page).says(/^E raises/);
   });
 }
+
+test('no timeout’s cross lies under the badge of the node that is down', async ({ page }) => {
+  await page.goto('/?explore');
+  await face(page, (it) => it.ready);
+  await face(page, (it) => it.seek(3000));
+  // H's badge faces the centre, from where the requests come.
+  await face(page, (it) => it.command({ crash: { node: 'H' } }));
+  await face(page, (it) => it.seek(9000));
+  const gossip = new Gossip(page);
+  await gossip.press('Follow gossip');
+  await gossip.stepTo(/timed out/);
+  for (const viewport of [LAPTOP, PHONE]) {
+    await page.setViewportSize(viewport);
+    await expect(page.locator('.arrow.blocked').first()).toBeAttached();
+    const narrowestGap = () =>
+      page.locator('svg.ring').evaluate((ring) => {
+        const circlesOf = (selector: string) =>
+          [...ring.querySelectorAll(selector)].map((mark) => {
+            const { x, y, width } = mark.getBoundingClientRect();
+            return { x: x + width / 2, y: y + width / 2, r: width / 2 };
+          });
+        const gaps = circlesOf('.node .mark-backing').flatMap((a) =>
+          circlesOf('.blocked .tip').map((b) => Math.hypot(a.x - b.x, a.y - b.y) - a.r - b.r),
+        );
+        return Math.min(...gaps);
+      });
+    await expect.poll(narrowestGap).toBeGreaterThan(0);
+  }
+});

@@ -4,7 +4,7 @@ import { nothing, type SVGTemplateResult, svg } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Cut } from '../../engine/types';
 import { drawMark } from '../../ui/marks';
-import { drawEdge, onEachRing } from '../../ui/ring/activity';
+import { drawArrow, drawEdge, edgeCurve, onEachRing } from '../../ui/ring/activity';
 import { drawBreaks } from '../../ui/ring/cuts';
 import {
   type Box,
@@ -12,13 +12,16 @@ import {
   measure,
   nodeAt,
   nodeTurn,
+  type Point,
   polar,
   pt,
   type Split,
   shifted,
+  split,
 } from '../../ui/ring/geometry';
 import { drawKnowledge } from '../../ui/ring/gossip';
 import { drawDot, drawNode, outlineOf } from '../../ui/ring/nodes';
+import { isOverSocket } from '../../ui/ring/sockets';
 import { drawSplit, halvesOf, splitGeometry } from '../../ui/ring/two-rings';
 import { type Frame, type Hearing, isAboutMembers, isAboutSilence, type NodeFrame } from './frame';
 import { labelOf } from './words';
@@ -136,9 +139,21 @@ export function timedOut(frame: Frame): NodeFrame[] {
   );
 }
 
+/** A timeout's cross stops short of the badge at the upper right of the silent node. */
 function drawTimeouts({ g, indices }: Layout, frame: Frame) {
   const to = indices.get(frame.subject.id) ?? 0;
-  return timedOut(frame).map(({ id }) => drawEdge(g, indices.get(id) ?? 0, to, 'blocked'));
+  const badge = shifted(nodeAt(g, to), { x: 0.76 * g.disc, y: -0.76 * g.disc });
+  const clearance = 0.54 * g.disc + 7 * g.k;
+  const isClear = ({ at }: { at: Point }): boolean =>
+    g.dots || Math.hypot(at.x - badge.x, at.y - badge.y) > clearance;
+  return timedOut(frame).map(({ id }) => {
+    const from = indices.get(id) ?? 0;
+    const curve = edgeCurve(g, from, to);
+    const ends = Array.from({ length: 30 }, (_, step) => split(curve, 1 - step / 40));
+    const { l: c = curve.c, at: b = curve.b } = ends.find(isClear) ?? {};
+    const scale = g.dots ? 0.55 : g.k;
+    return drawArrow({ a: curve.a, c, b }, 'blocked', scale, isOverSocket(g, from, to));
+  });
 }
 
 export const hasAgeBars = ({ rules }: Frame): boolean =>
