@@ -138,6 +138,17 @@ export const REQUEST_CLAUSES: Clause[] = [
       );
     },
   ),
+  clause(
+    '<nodes> (went down|lost (?:its disk|their disks)|(?:was|were) cut off|stopped responding|fell back to (?:a backup|backups)) too(, and lacks? it)?',
+    ({ run, it }, names, fault, lacks) => {
+      const { request } = run;
+      const singular = fault.replace('their disks', 'its disk').replace('were', 'was');
+      const hasCopy = (name: string): boolean => run.copiesOf(it).some(({ node }) => node === name);
+      return list(names).every(
+        (name) => request && hadFault(run, request, name, singular) && !(lacks && hasCopy(name)),
+      );
+    },
+  ),
   heard('<request> timed out(?:: (.*))?', 'timeout', isReason),
   clause(
     'It changed nothing(, so <client> can safely try again( through another node)?)?',

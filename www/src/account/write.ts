@@ -1,5 +1,6 @@
 /** The account of a put or a delete. */
 
+import { plural } from '../../shared/prose.ts';
 import { lastsAt } from '../engine/actions';
 import type { KeyView, OpView, Version } from '../engine/types';
 import { acknowledgementsOf } from '../state/acknowledgements';
@@ -8,8 +9,16 @@ import { markNode, nodeList, withVerb } from '../state/node-marks';
 import { type Copies, copiesOf, holdersOf, includes, isSuperseded, madeBy, quoted } from './copies';
 import { type Facts, keyText, lossSince } from './facts';
 import { newestText } from './key';
-import { clientOf, failureText, faultDuring, requestText, retryText, subjectOf } from './outcome';
-import { absenceText, consequences, holdersText, untilReturn } from './placement';
+import {
+  clientOf,
+  failureText,
+  faultDuring,
+  phraseDuring,
+  requestText,
+  retryText,
+  subjectOf,
+} from './outcome';
+import { absenceText, consequences, holdersText, unique, untilReturn } from './placement';
 import {
   areSeparated,
   canBeRead,
@@ -77,11 +86,43 @@ export function writeAccount(facts: Facts, view: KeyView, write: OpView): KeySen
       ],
     };
   const holders = holdersOf(copies);
-  const lesson =
-    !canBeRead(facts) || holders.some((name) => isReachable(facts, name))
-      ? advice(facts, write, made.versions)
-      : `${absenceText(facts, holders)}, so reads can miss it ${untilReturn(holders)}. Then it can appear, despite the timeout.`;
-  return { ...about, others, required: [...required, lesson], optional: twins };
+  const isHidden = canBeRead(facts) && !holders.some((name) => isReachable(facts, name));
+  const lesson = isHidden
+    ? `${absenceText(facts, holders)}, so reads can miss it ${untilReturn(holders)}. Then it can appear, despite the timeout.`
+    : advice(facts, write, made.versions);
+  const faults = furtherFaultTexts(facts, view, write, copies, isHidden ? holders : []);
+  return { ...about, others, required: [...required, ...faults, lesson], optional: twins };
+}
+
+/**
+ * The sentence about a timeout names only the fault that caused it. These name the faults of the
+ * other replicas and holders, except for those whose absence is `told` anyway.
+ */
+function furtherFaultTexts(
+  facts: Facts,
+  view: KeyView,
+  write: OpView,
+  copies: Copies,
+  told: readonly string[],
+): string[] {
+  const { via, coordinator } = write;
+  const cause = [via, coordinator].find((name) => name && faultDuring(facts, write, name));
+  if (!cause) return [];
+  const holders = holdersOf(copies);
+  const skipped = [cause, ...told, ...copies.hints.map(({ owner }) => owner)];
+  const silent = facts.snap.live?.unreported.map((node) => facts.snap.ring.nodes[node]?.name) ?? [];
+  const hits = unique([...replicasOf(facts, view), ...holders]).flatMap((name) => {
+    const phrase = !skipped.includes(name) && phraseDuring(facts, write, name);
+    const lacks = !holders.includes(name) && !silent.includes(name);
+    return phrase ? { name, phrase, lacks } : [];
+  });
+  const sentences = hits.map(({ phrase: [one, many = one], lacks }) => {
+    const alike = hits.filter((hit) => hit.phrase[0] === one && hit.lacks === lacks);
+    const names = alike.map(({ name }) => name);
+    const effect = lacks ? `, and ${plural(names.length, 'lacks', 'lack')} it` : '';
+    return `${withVerb(names, one, many)} too${effect}.`;
+  });
+  return unique(sentences);
 }
 
 const isLost = (facts: Facts, write: OpView): boolean =>
