@@ -245,10 +245,10 @@ function erasedHintOf({ nodes, actions = [] }: LiveFacts, cart: Cart): LiveFacts
 }
 
 function disturbanceOf(facts: LiveFacts, cart: Cart): Statement | undefined {
-  const { disturbance = erasedHintOf(facts, cart), actions = [] } = facts;
+  const { disturbance = erasedHintOf(facts, cart) } = facts;
   if (!disturbance || !cart.view) return undefined;
   const { request, node } = disturbance;
-  const more = { ...settingOf(facts, cart).reported, node, snap: { ...cart.snap, actions } };
+  const more = { ...settingOf(facts, cart).reported, node };
   return { is: 'account', facts: cart.facts(request, more) };
 }
 
@@ -286,7 +286,7 @@ function activityOf(facts: LiveFacts, cart: Cart, includesAnn: boolean): Stateme
 }
 
 function settingOf(facts: LiveFacts, { snap }: Cart): Setting {
-  const { nodes, leavers, diskLostAt, versioning } = facts;
+  const { nodes, leavers, diskLostAt, versioning, actions = [] } = facts;
   // A killed node may have stored a write after its last report.
   const silent = nodes.filter(
     ({ state, hasLostDisk }, index) =>
@@ -305,6 +305,7 @@ function settingOf(facts: LiveFacts, { snap }: Cart): Setting {
     mayHaveLost: ({ started_ms }) =>
       diskLostAt > started_ms && leavers.length === 0 && silent.length === 0,
     reported: {
+      snap: { ...snap, actions },
       versioning,
       lost: facts.lost,
       unreported: [...silent, ...leavers].map(({ name }) => name),

@@ -28,7 +28,7 @@ export interface Setting {
   /** Whether a disk was lost after this write, and the page knows what all other disks hold. */
   mayHaveLost(write: OpView): boolean;
   /** What an account cannot take from the snapshot. */
-  reported?: Partial<Pick<Facts, 'lost' | 'outlook' | 'unreported' | 'versioning'>>;
+  reported?: Partial<Pick<Facts, 'lost' | 'outlook' | 'snap' | 'unreported' | 'versioning'>>;
   /** Whether a hinted replica of the cart was delivered, and nothing has happened since. */
   isHandedOff: boolean;
   /** What to offer once the story has been told. Absent until then. */

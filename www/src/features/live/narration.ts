@@ -142,15 +142,21 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
       (replay.isBusyWith(shown.id) || holding?.op === last),
     disturbance: disturbanceOf(ring),
     actions: [...(ring.situation?.actions ?? [])],
-    repaired: ring.repairs.since(
-      Math.max(replay.endedAt, ring.client.requests[0]?.started_ms ?? 0),
-    ),
+    repaired: ring.repairs.since(Math.max(replay.endedAt, topicBeganAt(ring))),
     hasCutHandoff: hasCutHandoff(ring),
     downDuringHold: holding ? [...holding.downNodes] : undefined,
     detection: ring.detection.current,
     focus: focusOf(run, ui.selection.key),
     key: ring.key === CART ? CART : ring.key && ui.selection.key,
   };
+}
+
+/** A read that follows a timeout is about that write, so it still names the repairs in between. */
+function topicBeganAt({ client }: LiveRing): number {
+  const [latest, previous] = client.requests;
+  const isCheck =
+    latest?.kind === 'get' && previous?.kind === 'put' && previous.outcome === 'timeout';
+  return (isCheck ? previous : latest)?.started_ms ?? 0;
 }
 
 function disturbanceOf({ held, client, faultAt }: LiveRing): LiveFacts['disturbance'] {
