@@ -4,14 +4,16 @@ import { beforeAll, expect, test } from 'vitest';
 import { afterRecording, recordingLabelPlace } from '../../www/src/features/live/recording-words';
 import { whatIfOffer } from '../../www/src/features/live/what-if';
 import { replicaLabels } from '../../www/src/ui/ring/labels';
+import { reason } from '../../www/src/ui/shop/health-words';
 import { incidentSteps } from '../../www/src/ui/shop/incident-steps';
 import { loadModule } from '../stack/world.mjs';
-import { caption, finish, holdersOf, pauseAfter, withCart } from './held.mjs';
+import { caption, finish, heldCaption, holdersOf, nextHop, pauseAfter, withCart } from './held.mjs';
 import { CART } from './visit.mjs';
 
 beforeAll(loadModule);
 
 const READ = { do: 'read', command: { get: { key: CART, via: 'A' } } };
+const TIMED_OUT = 'A went down before it answered, so Ann’s write timed out.';
 
 const fault = (one, node, kind = 'kill') => one.run(kind, () => one.commands.fault(node, kind));
 
@@ -90,6 +92,80 @@ test.each(['A', 'B'])('read repair through %s is named with its source', (via) =
   }),
 );
 
+test.each([
+  [1, 'kill', 'B', 'Yet A and C store it. B went down too, and lacks it.'],
+  [1, 'kill', 'BC', 'Yet A stores it. B and C went down too, and lack it.'],
+  [2, 'kill', 'B', 'Yet A, B and C store it. B went down too.'],
+  [2, 'lose-disk', 'B', 'Yet A and C store it. B lost its disk too, and lacks it.'],
+])(
+  'after %i hops, a timeout’s account names A’s death and the %s of %s',
+  (hops, kind, nodes, text) =>
+    withCart(async (one) => {
+      await pauseAfter(one, 0);
+      for (let hop = 0; hop < hops; hop++) await nextHop(one);
+      await fault(one, 'A');
+      for (const node of nodes) await fault(one, node, kind);
+      await finish(one);
+      await says(one, new RegExp(`^${TIMED_OUT} ${text}`), 0);
+    }),
+);
+
+test.each([
+  ['Read repair', 1_500],
+  ['Anti-entropy', 60_000],
+])('a restart keeps a timeout’s cause, and the read then names %s', (repair, ms) =>
+  withCart(async (one) => {
+    await killBeforeSending(one);
+    await one.check();
+    await fault(one, 'A', 'restart');
+    await one.world.scheduler.pass(ms);
+    await says(one, new RegExp(`^${TIMED_OUT}`), 0);
+    await one.press();
+    await says(one, new RegExp(`So Ann’s write took effect.* ${repair} updated B and C from A`), 0);
+  }),
+);
+
+test.each(['AB', 'A', 'AD'])('with %s cut off, no sentence returns before a write ends', (side) =>
+  withCart(async (one) => {
+    const others = [...'ABCDEF'].filter((name) => !side.includes(name));
+    await pauseAfter(one, 0);
+    await one.run('split', () => one.commands.partition([...side], others));
+    const told = [];
+    const isOver = () => {
+      if (one.ring.held.isOver) return true;
+      if (told.at(-1) !== heldCaption(one)) told.push(heldCaption(one));
+      return false;
+    };
+    expect(await one.world.scheduler.until(isOver, 60_000, 50)).toBe(true);
+    expect(told).toEqual([...new Set(told)]);
+    expect(told.at(-1)).toMatch(/^A has waited \d+ ms for .*C.*, and has had no response\.$/);
+  }),
+);
+
+test('Next hop says which messages are in mid-air, and which are lost', () =>
+  withCart(async (one) => {
+    await pauseAfter(one, 0);
+    await nextHop(one);
+    expect(heldCaption(one)).toMatch(/ The write requests from A to B and C are in mid-air\.$/);
+    await fault(one, 'B');
+    expect(heldCaption(one)).toContain('The write request from A to B is lost.');
+    await nextHop(one);
+    expect(heldCaption(one)).toMatch(/confirm\. The acknowledgement from C to A is in mid-air\.$/);
+    await nextHop(one);
+    expect(heldCaption(one)).toBe('The hinted replica from A to D is in mid-air.');
+  }));
+
+test('the health panel says that nothing is stored only until a card has the milk', () =>
+  withCart(async (one) => {
+    const status = () => one.ring.situation && reason(one.ring.situation);
+    await one.world.scheduler.until(() => status()?.includes('Nothing'), 30_000);
+    expect(status()).toBe('All nodes are up. Nothing is stored yet.');
+    await pauseAfter(one, 0);
+    expect(await one.world.scheduler.until(() => status().includes('Nothing'), 10_000)).toBe(false);
+    await finish(one);
+    expect(status()).not.toContain('Nothing');
+  }));
+
 test('a refill is named', () =>
   withCart(async (one) => {
     await one.press();
@@ -124,7 +200,7 @@ test('Bob’s write across a partition says that it made siblings, on cards that
       0,
     );
     const [card] = replicaLabels(run, run.snap.key, { isNumbered: true, hasPlaces: true });
-    expect(card.lines[0].text).toBe('1 · 1 of 2 siblings');
+    expect(card.lines[0].text).toBe('1 · lacks a sibling');
   }));
 
 test('a plain write never says that it “succeeded” on its way to the next question', () =>

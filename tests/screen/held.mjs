@@ -1,7 +1,9 @@
 // A visitor who presses a request button of the live ring, and stops the request on its way.
 
 import { expect } from 'vitest';
+import { duringHold } from '../../www/src/features/live/hold-words';
 import { perform } from '../../www/src/features/live/narration';
+import { plainText } from '../../www/src/state/node-marks';
 import { textOf } from './screen.mjs';
 import { fromJournal } from './shop.mjs';
 import { CART, settingsOf, withVisit } from './visit.mjs';
@@ -12,6 +14,9 @@ export const withCart = (act) =>
   withVisit({ seed: 0, hosts: 'worker', settings: settingsOf(0) }, act);
 
 export const caption = (one) => textOf(one.narration().statement);
+
+/** The caption with what a hold adds to it. */
+export const heldCaption = (one) => plainText(duringHold(one.ring, caption(one)));
 
 /** Starts the action's request, and pauses it once so many hops have begun. Returns the request. */
 export async function pauseAfter(one, hops, action = one.narration().action) {

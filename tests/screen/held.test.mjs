@@ -2,12 +2,10 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { LEASE_MS, QUEUE_MAX } from '../../www/src/engine/peer/hold';
-import { duringHold } from '../../www/src/features/live/hold-words';
 import { perform, writeLive } from '../../www/src/features/live/narration';
 import { killedWriteText } from '../../www/src/features/live/what-if';
 import { UNATTENDED_MS } from '../../www/src/live/acting/hold-pace';
 import { FLIGHT_MS } from '../../www/src/live/observing/replay';
-import { plainText } from '../../www/src/state/node-marks';
 import { clientLabels } from '../../www/src/ui/ring/labels';
 import { loadModule } from '../stack/world.mjs';
 import {
@@ -75,10 +73,6 @@ test('an isolated replica loses its packet, and time runs until a fallback node 
     await pauseAfter(one, 0);
     await one.run('isolate', () => one.commands.partition(['B'], [...'ACDEF']));
     const phases = await finish(one);
-    const waiting = { ...one.ring.held, phase: phases.find(({ skippedMs }) => skippedMs) };
-    expect(plainText(duringHold({ holding: waiting, reports: one.ring.reports }, ''))).toMatch(
-      /^A has waited \d+ ms for B, and has had no response\.$/,
-    );
     const shown = phases.flatMap(({ flights, skippedMs }) =>
       flights ? arrowsOf(one, flights).join() : skippedMs ? 'time runs' : [],
     );

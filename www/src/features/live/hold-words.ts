@@ -1,22 +1,61 @@
-/** What the caption adds during a held request: who waits for whom, and what a pause is good for. */
+/** What the caption adds during a held request: what is in mid-air, who waits for whom, and what a pause is good for. */
 
+import type { Flight } from '../../live/observing/replay';
 import type { LiveRing } from '../../live/ring';
 import { markNode, nodeList } from '../../state/node-marks';
 import { duration } from '../../state/text';
 
+/** By the kind of message, as `src/describe/kind.rs` numbers them. */
+const NOUNS: Partial<Record<number, string>> = {
+  0: 'write request',
+  1: 'acknowledgement',
+  2: 'refusal',
+  3: 'read request',
+  4: 'response',
+  5: 'response',
+  6: 'read repair',
+  7: 'hinted replica',
+  8: 'hinted replica',
+  9: 'acknowledgement',
+  17: 'acknowledgement',
+};
+
+const nounOf = ({ kind }: Flight): string => NOUNS[kind] ?? 'message';
+
+/** Returns one sentence for each kind of message in mid-air, and one for each kind that is lost. */
+function flightsText(flights: readonly Flight[], listOf: (ids: number[]) => string): string {
+  const sentences = flights.map((flight) => {
+    const alike = flights.filter(
+      (other) => nounOf(other) === nounOf(flight) && other.isLost === flight.isLost,
+    );
+    const senders = listOf(alike.map(({ from }) => from));
+    const route = `from ${senders} to ${listOf(alike.map(({ to }) => to))}`;
+    const subject = alike.length > 1 ? `s ${route} are` : ` ${route} is`;
+    return `The ${nounOf(flight)}${subject} ${flight.isLost ? 'lost' : 'in mid-air'}.`;
+  });
+  return [...new Set(sentences)].join(' ');
+}
+
 /** Returns the narrator's sentence with that addition, or what replaces it. */
 export function duringHold({ holding, reports }: LiveRing, sentence: string): string {
   if (!holding?.op) return sentence;
-  const { phase, op } = holding;
+  const { phase, op, lastWait } = holding;
   if (phase.is === 'skipping')
     return `${sentence} Skipping ${duration(phase.skippedMs)} to the client’s timeout…`;
-  if (phase.is === 'resting' && phase.wait) {
-    const nameOf = (id: number): string => reports?.names.get(id) ?? 'another node';
-    const waited = `${markNode(nameOf(phase.wait.node))} has waited ${duration(phase.skippedMs)}`;
-    const others = nodeList(phase.wait.others.map(nameOf).sort());
-    return phase.wait.for === 'handoff'
-      ? `${waited} for its next attempt to deliver its hint to ${others}.`
-      : `${waited} for ${others}, and has had no response.`;
+  const nameOf = (id: number): string => reports?.names.get(id) ?? 'another node';
+  const listOf = (ids: number[]): string => nodeList([...new Set(ids)].map(nameOf).sort());
+  // A wait is told until there is news, or the caption would return to its last sentence at each hop.
+  const wait = lastWait?.outcome === op.outcome ? lastWait : undefined;
+  if (phase.is === 'flying' && (holding.isPaused || holding.hasStepped)) {
+    const flights = flightsText(phase.flights, listOf);
+    // An account of the answered request would leave no room.
+    return op.outcome === 'pending' && !wait ? `${sentence} ${flights}` : flights;
+  }
+  if (wait) {
+    const waited = `${listOf([wait.node])} has waited ${duration(wait.ms)}`;
+    return wait.for === 'handoff'
+      ? `${waited} for its next attempt to deliver its hint to ${listOf(wait.others)}.`
+      : `${waited} for ${listOf(wait.others)}, and has had no response.`;
   }
   const isUnsent = holding.hops === 0 && op.outcome === 'pending' && !holding.disturbance;
   if (!holding.isPaused || !isUnsent || !op.via) return sentence;

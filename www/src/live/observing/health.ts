@@ -173,6 +173,7 @@ export class LiveHealth {
         problem: this.#failure || problem || 'the nodes have not been asked yet',
         isEstimate: !is_exact,
         uncounted: last.picture.keys.length > 0 ? 0 : offline_partitions,
+        hasKeys: members.some(({ observed }) => Boolean(observed?.report?.node?.keys)),
       },
     };
   }

@@ -46,6 +46,8 @@ export interface Situation {
     isEstimate: boolean;
     /** The partitions whose keys are not counted, because no replica responds. */
     uncounted: number;
+    /** Whether a member reports a key. The latest check may be older, or have skipped a held write. */
+    hasKeys?: boolean;
   };
 }
 

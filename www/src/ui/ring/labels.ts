@@ -137,7 +137,7 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
       copy.isDown && (live ? 'killed' : 'down'),
       (state === 'stale' || (state === 'concurrent' && !isHint)) &&
         (live && state === 'concurrent' && !copy.isDown && versions.length < view.alive.length
-          ? `${versions.length} of ${view.alive.length} siblings`
+          ? 'lacks a sibling'
           : isPair
             ? '2 versions'
             : state),

@@ -269,7 +269,8 @@ export function reason(situation: Situation): string {
   const cause = report.recovery && turningPoint(situation);
   if (cause) return cause;
   if (status === 'recovering') return 'Some messages were late or lost.';
-  if (keys.replicated + keys.lost === 0) return 'All nodes are up. Nothing is stored yet.';
+  if (keys.replicated + keys.lost === 0)
+    return `All nodes are up.${situation.live?.hasKeys ? '' : ' Nothing is stored yet.'}`;
   return `All nodes are up, and every ${keys.lost ? 'other ' : ''}${noun} has ${count(n, 'replica')}.`;
 }
 
