@@ -28,7 +28,7 @@ function outline(app: Deps): TemplateResult {
     html`<div class="offers"><button class="go" @click=${() => ui.guard(resumeLecture(app, bookmark))}
       >Resume at ${nameOf(bookmark)}</button></div>`;
   return html`<h2 class="question" data-announce>How Amazon’s Dynamo keeps a cart writeable</h2>
-    <p class="told">It stores shopping carts on many machines, called nodes.</p>
+    <p class="told">Its machines are called nodes.</p>
     <ol class="lecture-slide" data-announce>${LECTURE_PARTS.map(entry)}</ol>${resume}`;
 }
 
