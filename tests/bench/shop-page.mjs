@@ -25,7 +25,7 @@ export async function healthy(page) {
   await page.locator('.marks [data-mark="whole"][data-count="120"]').waitFor();
   await page
     .getByTestId('status')
-    .getByText(/^(Healthy|Recovered)$/)
+    .getByText(/^(Healthy|Recovered|Rebalanced)$/)
     .waitFor();
 }
 

@@ -121,7 +121,8 @@ export class Live {
     await check('start');
     await this.press('Add milk');
     await expect(this.main).toHaveText(/^Kill /, SLOW);
-    const names = /^(\w+), (\w+) and (\w+) each/.exec(await this.caption.innerText()) ?? [];
+    // After a join, the caption may begin with a transfer that ended during the write.
+    const names = /(\w+), (\w+) and (\w+) each store/.exec(await this.caption.innerText()) ?? [];
     const replicas = names.slice(1);
     // The last replica that accepts faults.
     const victim = (await this.main.innerText()).replace('Kill ', '');
