@@ -11,7 +11,7 @@ import {
   versionsNamed,
 } from './oracle-clause.test-support';
 import { isLost, lastAcknowledged } from './oracle-requests.test-support';
-import { copiesIn, descends, same, type Witness } from './oracle-witness.test-support';
+import { copiesIn, descends, MARGIN_MS, same, type Witness } from './oracle-witness.test-support';
 
 const hasLoss = (run: Witness): boolean => {
   const write = lastAcknowledged(run);
@@ -144,7 +144,12 @@ export const COPY_CLAUSES: Clause[] = [
     const own = run.request?.versions ?? [];
     const isBelow = (old: Version): boolean => run.newest.some((one) => descends(one, old));
     const isStored = it.some((one) => run.isAmong(run.newest, one));
-    return !isStored && run.newest.length > 0 && own.every(isBelow);
+    // Under last write wins, the timestamp decides, even between concurrent clocks.
+    const before = run.at((run.request?.started_ms ?? 0) - MARGIN_MS);
+    const hasLaterStamp =
+      run.settings.versioning === 'last-write-wins' &&
+      run.copiesOf(run.newest, before).length === 0;
+    return !isStored && run.newest.length > 0 && (hasLaterStamp || own.every(isBelow));
   }),
   clause('No node has anything newer', ({ run }) =>
     run.newest.every((one) => one.deleted || run.isAmong(run.request?.versions ?? [], one)),
@@ -278,9 +283,7 @@ export const COPY_CLAUSES: Clause[] = [
     const mayRespond =
       (name: string) =>
       (other: string): boolean =>
-        run.isReachable(other) &&
-        !run.areSeparated(name, other) &&
-        (run.ring.quorum === 'sloppy' || run.replicas().includes(other));
+        run.isReachable(other) && !run.areSeparated(name, other) && run.mayCount(other);
     return list(names).every(
       (name) =>
         sources.every((one) => run.areSeparated(one, name)) &&

@@ -13,12 +13,10 @@ const RANKS = [
 
 /** Returns the requests for which too few nodes can reach each other. */
 function doomed(run: Witness): { requests: string; most: number } {
-  const { r, w, quorum } = run.ring;
+  const { r, w } = run.ring;
   const running = run.names.filter((name) => !['down', 'removed'].includes(run.status(name)));
-  const counts = (name: string): boolean =>
-    quorum === 'sloppy' || !run.key || run.replicas().includes(name);
   const sizes = running.map(
-    (one) => running.filter((other) => counts(other) && !run.areSeparated(one, other)).length,
+    (one) => running.filter((other) => run.mayCount(other) && !run.areSeparated(one, other)).length,
   );
   const most = Math.max(0, ...sizes);
   const ofReads = w > most ? 'Reads and writes' : 'Reads';

@@ -40,9 +40,9 @@ function isRecovery(
   const event = run.key && mechanism === 'A transfer' ? 'received' : EVENTS[mechanism ?? ''];
   const all = run.deliveries.filter(({ kind }) => kind === event);
   const own = all.filter((one) => receivers.includes(one.to));
-  // A holder that has died since it sent its hint logs no delivery.
+  // A holder logs no delivery if it has died since it sent its hint, or gets no acknowledgement.
   for (const { node, owner } of event === 'hint-delivered' ? copiesIn(run.nodes, run.key) : [])
-    if (receivers.includes(owner) && run.isAbsent(node))
+    if (receivers.includes(owner) && (run.isAbsent(node) || run.areSeparated(node, owner)))
       own.push({ kind: 'hint-delivered', from: node, to: owner, at_ms: moved_ms });
   // A node that had the key, or all its keys, at the move is only updated.
   const wasEmpty = (name: string): boolean => {
@@ -77,11 +77,14 @@ function isRecovery(
   }
   // The log dates a handoff by its acknowledgement, and a read repair by its departure.
   const [earliest, latest] = time ? windowOf(moved_ms, time) : [moved_ms - 1e-4, run.whatIf.now_ms];
-  // The log names no sender of a chunk, or of what a coordinator repairs itself with.
+  const stores = (name: string, ms: number): boolean =>
+    copiesIn(run.at(ms), run.key).some(({ node }) => node === name);
+  // The log names no sender of a chunk, or of what a coordinator repairs itself with. A sender may
+  // have lost its disk in the move, after it had responded.
   const hasSent = (name: string): boolean =>
     own.some(({ from, to, at_ms }) =>
       ['', to].includes(from) || (event === 'read-repair' && !run.replicas().includes(from))
-        ? copiesIn(run.at(at_ms), run.key).some(({ node }) => node === name)
+        ? [at_ms, moved_ms - 1e-4].some((ms) => stores(name, ms))
         : from === name,
     );
   return (

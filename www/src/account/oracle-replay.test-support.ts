@@ -132,7 +132,16 @@ export class Replay extends Witness {
     const isLatest = (ms: number): boolean => Math.abs(ms - this.whatIf.moved_ms) < MARGIN_MS;
     if (kind !== 'erase' || !isLatest(from_ms) || this.ops.some((op) => isLatest(op.started_ms)))
       return false;
-    return this.erasedCopies(node, from_ms).some(({ owner }) => owner);
+    // A what-if rests at the instant of a handoff, so the next move can share it.
+    const isDelivered = (owner: string): boolean =>
+      this.deliveries.some(
+        (one) =>
+          one.kind === 'hint-delivered' &&
+          one.from === node &&
+          one.to === owner &&
+          isLatest(one.at_ms),
+      );
+    return this.erasedCopies(node, from_ms).some(({ owner }) => owner && !isDelivered(owner));
   }
 
   override get lostKeys(): string[] {

@@ -195,7 +195,9 @@ export const REQUEST_CLAUSES: Clause[] = [
   clause('The write is gone(, but <client> cannot know that without a read)?', (reading, blind) => {
     const { run } = reading;
     const { request: write } = run;
-    if (!write || (blind && readsAfter(run, write).length > 0)) return false;
+    // In a shop, those reads are other shoppers'.
+    const isShop = run.actions.some(({ kind }) => kind === 'shop');
+    if (!write || (blind && !isShop && readsAfter(run, write).length > 0)) return false;
     const isNew = (nodes: Witness['nodes']): boolean =>
       Object.values(nodes).some(({ keys }) =>
         keys[run.key]?.some((one) => one.value === write.value && !run.copiesOf([one])[0]),

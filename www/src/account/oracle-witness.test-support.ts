@@ -205,6 +205,13 @@ export class Witness {
     return this.seen.replicas;
   }
 
+  /** Whether some node may count this one's response. A leaver is a replica until its removal is known. */
+  mayCount = (name: string): boolean =>
+    this.ring.quorum === 'sloppy' ||
+    !this.key ||
+    this.replicas().includes(name) ||
+    (this.suffered(name, 'leave') && Boolean(this.nodes[name]?.keys[this.key]));
+
   /** Siblings share one clock under a record clock, so only their values identify them. */
   idOf = ({ clock, value }: Version): string =>
     JSON.stringify([

@@ -1,5 +1,6 @@
 /** Which nodes a client can be served by, and why not by the others. */
 
+import { nodesOf } from '../engine/actions';
 import { isolatedNodes, replicasIn } from '../engine/members';
 import type { Cut, KeyView } from '../engine/types';
 import type { Facts } from './facts';
@@ -29,10 +30,23 @@ export function areSeparated({ snap: { ring } }: Facts, one: string, other: stri
 
 export const replicasOf = ({ snap }: Facts, view: KeyView): string[] => replicasIn(snap.ring, view);
 
+/** A replica that is leaving still counts at the nodes that have not heard of its removal. */
+function possibleReplicasOf(facts: Facts, view: KeyView): string[] {
+  const { actions, ring } = facts.snap;
+  const leavers = nodesOf(actions, 'leave').filter((name) =>
+    view.holders.some(
+      ({ node, hint_for, versions }) =>
+        ring.nodes[node]?.name === name && hint_for === undefined && versions.length > 0,
+    ),
+  );
+  return [...new Set([...replicasOf(facts, view), ...leavers])];
+}
+
 /** Returns how many responses a coordinator can count at most. A node that does not report may give one. */
 export function quorumAt(facts: Facts, coordinator: string): number {
   const { view, snap } = facts;
-  const counted = view && snap.ring.quorum !== 'sloppy' ? replicasOf(facts, view) : namesOf(facts);
+  const isStrict = view && snap.ring.quorum !== 'sloppy';
+  const counted = isStrict ? possibleReplicasOf(facts, view) : namesOf(facts);
   return counted.filter((name) => mayRun(facts, name) && !areSeparated(facts, coordinator, name))
     .length;
 }
