@@ -9,7 +9,13 @@ import { hasGained, RECOVERY_CLAUSES } from './oracle-recovery.test-support';
 import { Replay } from './oracle-replay.test-support';
 import { REQUEST_CLAUSES } from './oracle-requests.test-support';
 import { RING_CLAUSES } from './oracle-ring.test-support';
-import { copiesIn, descends, type Nodes, type Witness } from './oracle-witness.test-support';
+import {
+  copiesIn,
+  descends,
+  MARGIN_MS,
+  type Nodes,
+  type Witness,
+} from './oracle-witness.test-support';
 
 const OF_ONE_MOMENT = [...HARM_CLAUSES, ...REQUEST_CLAUSES, ...COPY_CLAUSES];
 const ALL = [...RECOVERY_CLAUSES, ...OF_ONE_MOMENT, ...RING_CLAUSES];
@@ -87,7 +93,12 @@ function unnamedRecoveries({ run, recovered }: Reading<Replay>): string[] {
       .filter((name) => run.status(name) !== 'down')
       .filter((name) => hasGained(run, name, run.at(moved_ms), run.nodes))
       .flatMap((name) => {
-        const delivery = run.deliveries.find(({ to }) => to === name);
+        // The log has every read repair that departs. One that has brought nothing needs no name.
+        const delivery = run.deliveries.find(
+          ({ kind, to, at_ms }) =>
+            to === name &&
+            (kind !== 'read-repair' || hasGained(run, name, run.at(at_ms - MARGIN_MS), run.nodes)),
+        );
         return delivery ? `unnamed: ${delivery.kind} at ${name}` : [];
       })
   );

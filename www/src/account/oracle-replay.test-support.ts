@@ -191,8 +191,7 @@ export class Replay extends Witness {
     return LATER_MS.map((ms) => this.at(Math.min(this.ring.until_ms, this.whatIf.now_ms + ms)));
   }
 
-  /** Whether a workload has written a version since the account, of the key if there is one. */
-  hasLaterRequests(later: Nodes): boolean {
+  override hasLaterRequests(later: Nodes): boolean {
     if (!this.actions.some(({ kind }) => kind === 'workload' || kind === 'shop')) return false;
     const versionsIn = (nodes: Nodes): string[] => {
       const keys = this.key

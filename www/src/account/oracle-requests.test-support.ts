@@ -204,9 +204,14 @@ export const REQUEST_CLAUSES: Clause[] = [
       );
     return reading.it.length === 0 && !run.later.some(isNew);
   }),
-  clause('Then it can appear, despite the timeout', ({ run, it }) =>
-    run.comesTrue((nodes) => run.replicas().some((name) => run.hasAll(nodes, name, it))),
-  ),
+  clause('Then it can appear, despite the timeout', ({ run, it }) => {
+    // Under last write wins, a shopper's later write can discard it first.
+    const isDiscarded = (nodes: Witness['nodes']): boolean =>
+      run.settings.versioning === 'last-write-wins' && run.hasLaterRequests(nodes);
+    return run.comesTrue(
+      (nodes) => isDiscarded(nodes) || run.replicas().some((name) => run.hasAll(nodes, name, it)),
+    );
+  }),
   clause(
     'It(?: had (two|\\d+) coordinators, which|s coordinators) made (two|\\d+) concurrent versions',
     ({ run, it }, makers, count) =>

@@ -114,6 +114,11 @@ export class Witness {
     return [];
   }
 
+  /** Whether a workload has written a version since the account, of the key if there is one. */
+  hasLaterRequests(_later: Nodes): boolean {
+    return false;
+  }
+
   /** Whether something comes true once these nodes have returned, or else every fault has ended. */
   comesTrue(_holds: (nodes: Nodes) => boolean, _returning?: readonly string[]): boolean {
     return true;
