@@ -33,6 +33,9 @@ function witnessOf(sim, log, now) {
   const [write] = sim.ops();
   const startedAt = (name) =>
     past.findLast((it) => it.kind === 'start' && it.node === index(name))?.at_ms ?? 0;
+  // A node without its disk starts once more when it learns of the loss.
+  const returnedAt = (name) =>
+    sim.actions().findLast(({ fault, nodes }) => fault && nodes.includes(name))?.to_ms ?? Infinity;
   const hasGossiped = (from, to, at_ms, within_ms) =>
     past.some(
       (it) =>
@@ -86,7 +89,7 @@ function witnessOf(sim, log, now) {
           it.kind === 'hint-delivered' &&
           it.node === index(holder) &&
           it.peer === index(owner) &&
-          it.at_ms >= startedAt(owner),
+          it.at_ms >= returnedAt(owner),
       ),
     isWritten: (name) => nodes[name].keys[CART]?.some(({ value }) => value === write.value),
   };

@@ -30,6 +30,8 @@ const BEHIND_MS = 30_000;
 const COMMAND_MS = 0.1;
 /** The news of a return is drawn for this long, which plays slowly. */
 const ARRIVAL_MS = 10;
+/** A dead node's last messages have landed after this time. */
+const LANDED_MS = 200;
 
 interface Kill extends Outage {
   hasLostDisk: boolean;
@@ -38,6 +40,8 @@ interface Kill extends Outage {
 interface Track extends Kill {
   entries: GossipEntry[];
   rules: GossipRules;
+  /** By node: when it had last heard of the victim, at the kill and once its last messages had landed. */
+  heard: number[][];
 }
 
 /** The time from a kill until every running node suspects its victim. */
@@ -81,6 +85,18 @@ export function passageKill(run: RunView, cart: Cart): Kill | undefined {
   return isLatest && isOnlyFault && !hitsRequest(kill, cart) ? kill : undefined;
 }
 
+/** The record has only heartbeats, but a response is news of a node too. So this asks the detectors. */
+async function lastHeard(run: RunView, session: Engine, outage: Outage): Promise<number[][]> {
+  const times = [outage.from_ms, Math.min(run.frame.until, outage.from_ms + LANDED_MS)] as const;
+  const questions = [['ages'], ['seek', times[1]], ['ages']] as const;
+  const answers = await session.ask('peek', { from_ms: times[0], questions });
+  const tables = [answers[0], answers[2]] as (number | null)[][][];
+  const about = run.nodeIndex(outage.name);
+  return Array.from({ length: run.frame.nodes }, (_, node) =>
+    times.map((ms, at) => ms - (tables[at]?.[node]?.[about] ?? Infinity)),
+  );
+}
+
 export class CartGossip {
   private constructor(
     private readonly run: RunView,
@@ -102,8 +118,9 @@ export class CartGossip {
       while (progress.result === undefined)
         progress = await session.ask('replay', { slot: 'outlook', to_ms });
       const trace = progress.result as GossipTrace | null;
-      if (trace)
-        tracks.push({ ...outage, entries: entriesOf(trace, frame.nodes), rules: trace.rules });
+      if (!trace) continue;
+      const heard = await lastHeard(run, session, outage);
+      tracks.push({ ...outage, entries: entriesOf(trace, frame.nodes), rules: trace.rules, heard });
     }
     return new CartGossip(run, tracks, to_ms);
   }
@@ -155,7 +172,7 @@ export class CartGossip {
     });
   }
 
-  #followed({ name, from_ms, to_ms, entries }: Track, cart: Cart): Followed {
+  #followed({ name, from_ms, to_ms, entries, heard }: Track, cart: Cart): Followed {
     const { run } = this;
     const { now } = cart.snap;
     const about = run.nodeIndex(name);
@@ -166,7 +183,12 @@ export class CartGossip {
     const opinions = cart
       .nodes('up')
       .filter((node) => node !== name)
-      .map((node) => opinionOf(run.nodeIndex(node), reading));
+      .map((node) => {
+        const opinion = opinionOf(run.nodeIndex(node), reading);
+        if (opinion.age_ms === undefined) return opinion;
+        const ages = (heard[run.nodeIndex(node)] ?? []).map((at_ms) => now - at_ms);
+        return { ...opinion, age_ms: Math.min(opinion.age_ms, ...ages.filter((age) => age >= 0)) };
+      });
     const holders = run.marks.flatMap(({ kind, key, peer, node = -1, at_ms }) =>
       kind === 'hint-delivered' && key === CART && peer === about && at_ms >= (to_ms ?? Infinity)
         ? nameOf(node)
