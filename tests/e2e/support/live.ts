@@ -163,7 +163,10 @@ export class Live {
     await expect(this.caption).toContainText('sloppy quorum counted', SLOW);
     await this.press('Restart both');
     const cart = `${both}, jam`;
-    await expect(this.caption).toContainText('That was hinted handoff', SLOW);
+    await expect(this.caption).toContainText(
+      /hinted handoff.*: every replica has caught up/i,
+      SLOW,
+    );
     await this.expectCopies({ [first]: cart, [second]: cart, [victim]: cart });
     if (awaitsSuspicions) await expect(this.caption).toContainText(/’s hint left after/, SLOW);
     await expect(this.page.locator('.detection .suspicion')).toHaveCount(0, SLOW);

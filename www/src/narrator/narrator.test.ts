@@ -135,3 +135,10 @@ test('a long list of names is counted', () => {
     'A, B, C, D, E and 2 others',
   ]);
 });
+
+test('a repair that came before the hint is not called hinted handoff', () => {
+  const repair = { mechanism: 'anti_entropy', from: 'B', to: 'A', wasEmpty: false, at_ms: 1 };
+  expect(sentenceOf({ is: 'handed-off', repaired: { recoveries: [repair], emptied: [] } })).toMatch(
+    /^Anti-entropy updated A from B\. Hinted handoff has ended too: every replica/,
+  );
+});

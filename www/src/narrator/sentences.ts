@@ -121,10 +121,13 @@ const SENTENCES: Sentences = {
   handoff: ({ holder, owner, reasons = [] }) =>
     reasons.map(detection.dueHint).join(' ') ||
     `${markNode(holder)} has a hinted replica to deliver to ${markNode(owner)}.`,
-  'handed-off': ({ reasons = [] }) =>
-    reasons.length > 0
-      ? `That was hinted handoff: every replica has caught up. ${reasons.map(detection.deliveredHint).join(' ')}`
-      : 'That was hinted handoff: every replica has caught up, and Ann never had to wait for that.',
+  'handed-off': ({ reasons = [], repaired }) => {
+    // After the sentence about another repair, "that" would mean the repair.
+    const opening = repaired ? 'Hinted handoff has ended too' : 'That was hinted handoff';
+    return reasons.length > 0
+      ? `${opening}: every replica has caught up. ${reasons.map(detection.deliveredHint).join(' ')}`
+      : `${opening}: every replica has caught up, and Ann never had to wait for that.`;
+  },
   coordinating: ({ node, kind, need, route }) =>
     route
       ? detection.routing(route)
