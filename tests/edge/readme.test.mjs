@@ -18,7 +18,9 @@ const [start, ...others] = commandsOf('README.md');
 const recipe = commandsOf('docs/guides/live-ring.md');
 
 test('the README has no command that the tests do not run', () => {
-  assert.deepEqual(others, ['npm test', 'wasm-pack test --headless --chrome', recipe[0]]);
+  // tests/package/edge.mjs runs the package's.
+  const packaged = recipe[0].replace('npm run edge --', 'npx dynamo-playground edge');
+  assert.deepEqual(others, ['npm test', 'wasm-pack test --headless --chrome', recipe[0], packaged]);
 });
 
 test('the first command serves the page at the address that it prints', async (t) => {

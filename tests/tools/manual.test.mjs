@@ -132,6 +132,6 @@ test('the README gives the lines of the node, without its tests, to the nearest 
       .map((path) => read(path).split(/^#\[cfg\(test\)\]\nmod \w+ \{/m)[0]);
     return `${Math.round(code.join('').split('\n').length / 1000)},000`;
   };
-  const [, ...stated] = /about ([\d,]+) lines, on ([\d,]+) of/.exec(read('README.md'));
+  const [, ...stated] = /about ([\d,]+) lines, and .*? ([\d,]+)\./.exec(read('README.md'));
   assert.deepEqual(stated, [thousandsIn('src/node'), thousandsIn('src/data', 'src/protocol')]);
 });

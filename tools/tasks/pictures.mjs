@@ -8,7 +8,7 @@ import { ensureWasm } from '../lib/wasm.mjs';
 import { provisionBuild } from '../provision/all.mjs';
 
 /** Each is a file in tests/pictures that exports `pictures`: an address and a recorder by name. */
-const RECORDERS = ['explore', 'course', 'live', 'held', 'edge'];
+const RECORDERS = ['explore', 'course', 'live', 'cart', 'edge'];
 
 const load = (/** @type {string} */ path) => import(pathToFileURL(inRoot(path)).href);
 
