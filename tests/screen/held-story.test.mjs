@@ -155,6 +155,22 @@ test('Next hop says which messages are in mid-air, and which are lost', () =>
     expect(heldCaption(one)).toBe('The hinted replica from A to D is in mid-air.');
   }));
 
+test('a fault ends the sentence about a wait', () =>
+  withCart(async (one) => {
+    await pauseAfter(one, 0);
+    await fault(one, 'B');
+    await fault(one, 'C');
+    await one.run('continue', () => one.ring.held.setPaused(false));
+    const isWaiting = () => heldCaption(one).startsWith('A has waited');
+    expect(await one.world.scheduler.until(isWaiting, 30_000, 10)).toBe(true);
+    await one.run('pause', () => one.ring.held.setPaused(true));
+    await fault(one, 'A');
+    await one.run('continue', () => one.ring.held.setPaused(false));
+    const isOver = () => isWaiting() || one.ring.held.isOver;
+    await one.world.scheduler.until(isOver, 60_000, 10);
+    expect(heldCaption(one)).not.toContain('A has waited');
+  }));
+
 test('the health panel says that nothing is stored only until a card has the milk', () =>
   withCart(async (one) => {
     const status = () => one.ring.situation && reason(one.ring.situation);
@@ -166,13 +182,16 @@ test('the health panel says that nothing is stored only until a card has the mil
     expect(status()).not.toContain('Nothing');
   }));
 
-test('a refill is named', () =>
+test('a refill is named, but not after the next read', () =>
   withCart(async (one) => {
     await one.press();
     await fault(one, 'B', 'lose-disk');
     await one.world.scheduler.pass(1_000);
     await fault(one, 'B', 'restart');
     await says(one, /^Anti-entropy refilled B from [AC]\./);
+    await pauseAfter(one, 0, READ);
+    await finish(one);
+    expect(caption(one)).not.toContain('refilled');
   }));
 
 test('a repair is no longer named after the next request', () =>
