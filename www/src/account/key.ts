@@ -43,10 +43,23 @@ const lastAcknowledged = ({ requests, view }: Facts): OpView | undefined =>
     ({ key, kind, outcome }) => key === view?.key && kind !== 'get' && outcome === 'ok',
   );
 
+/**
+ * Under last write wins, a later write supersedes a lost one even if it has timed out. A live ring's
+ * list of losses follows only acknowledged writes.
+ */
+function isRewritten({ snap, versioning, view, requests }: Facts, write: OpView): boolean {
+  if (!snap.live || versioning !== 'last-write-wins' || !view) return false;
+  const later = requests.filter(
+    ({ key, kind, started_ms }) =>
+      key === view.key && kind === 'put' && started_ms > write.started_ms,
+  );
+  return view.alive.some(({ value }) => later.some((put) => put.value === value));
+}
+
 /** Returns the key's lost write, unless a write has been acknowledged since. */
 function lossOf(facts: Facts): LostWrite | undefined {
   const write = lastAcknowledged(facts);
-  if (write) return lossSince(facts, write.started_ms);
+  if (write) return isRewritten(facts, write) ? undefined : lossSince(facts, write.started_ms);
   return facts.view?.alive.length === 0 ? lossSince(facts, 0) : undefined;
 }
 

@@ -108,7 +108,8 @@ export const REQUEST_CLAUSES: Clause[] = [
   heard('<request> succeeded without <nodes>', 'ok', (write, { run }, names) =>
     list(names).every(
       (name) =>
-        run.replicas().includes(name) &&
+        // Once every disk is erased, no real node knows the replicas.
+        (run.replicas().includes(name) || run.replicas().length === 0) &&
         // A first coordinator responds to itself, and may die before the write succeeds.
         (!respondersOf(write).includes(name) || (name !== write.coordinator && run.isAbsent(name))),
     ),

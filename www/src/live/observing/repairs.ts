@@ -70,6 +70,9 @@ export class Repairs {
   }
 
   #onChange(node: number, exchange: string, before: string[], after: string[]): void {
+    // A repair is no longer news once its node has passed the cart on.
+    if (before.length > 0 && after.length === 0)
+      this.#all = this.#all.filter(({ to }) => to !== this.#member(node)?.name);
     const gained = after.filter((stamp) => !before.includes(stamp));
     if (gained.length === 0) return;
     const isRefill = this.#emptied.delete(node);
