@@ -169,3 +169,14 @@ test('a node that a removal has made a replica is not called a fallback node', (
   visit(611, {}));
 
 test('no holder is said not to suspect a node that has been removed', () => visit(138, {}));
+
+test.each([
+  [85, 'all versions of a write with three coordinators are counted as its own'],
+  [202, 'an empty replica awaits a repair if a hint keeps a sibling of the tombstones'],
+  [229, 'a stranded hint may be for a replica that stores its sibling'],
+  [268, 'a handoff counts although its holder has redirected the hint since'],
+  [405, 'a write is not lost once a timed-out write has superseded it'],
+  [471, 'an account always says that no holder can be reached'],
+  [475, 'the last acknowledged write is not older than a lost sibling'],
+  [633, 'a removed replica that has sent its key on does not miss a hint'],
+])('seed %i: %s', (seed) => visit(seed, {}));

@@ -102,7 +102,11 @@ export function madeBy(facts: Facts, view: KeyView, write: OpView): Made {
     includes(facts, foreign, version) ||
     others.some((op) => op.outcome !== 'ok' && mayHaveMade(facts, view, op, version));
   if (write.outcome !== 'ok') return { versions: unnamed, isAmbiguous: unnamed.some(isContested) };
-  const twins = unnamed.filter((one) => !isContested(one) && isConcurrent(write.versions, one));
+  // Dotted versions can be siblings although their counters seem ordered.
+  const isSibling = (version: Version): boolean =>
+    isConcurrent(write.versions, version) ||
+    [...write.versions, version].every((one) => includes(facts, view.alive, one));
+  const twins = unnamed.filter((one) => !isContested(one) && isSibling(one));
   return { versions: [...acknowledged, ...twins], isAmbiguous: false };
 }
 

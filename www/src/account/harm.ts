@@ -8,7 +8,7 @@ import { makerOf } from '../state/versions';
 import { copiesOf, type Hint, includes, madeBy } from './copies';
 import { type Facts, keyText } from './facts';
 import { unique } from './placement';
-import { hasLostDiskSince, largestQuorum } from './reach';
+import { hasLostDiskSince, largestQuorum, replicasOf } from './reach';
 
 const isStored = ({ snap }: Facts, key: string): boolean =>
   Object.values(snap.state.nodes).some(
@@ -62,7 +62,10 @@ function missedHints(facts: Facts, view: KeyView, write: OpView | undefined): Hi
   const { nodes, hints } = copiesOf(facts, view, versions);
   const isErased = (name: string): boolean => hasLostDiskSince(facts, name, write.started_ms);
   const isMissed = (owner: string): boolean =>
-    !isErased(owner) && !nodes.includes(owner) && hints.every((hint) => hint.owner !== owner);
+    replicasOf(facts, view).includes(owner) &&
+    !isErased(owner) &&
+    !nodes.includes(owner) &&
+    hints.every((hint) => hint.owner !== owner);
   return write.answers.flatMap(({ node: holder, stands_in_for: owner }) =>
     owner && isErased(holder) && isMissed(owner) ? { holder, owner } : [],
   );

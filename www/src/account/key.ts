@@ -4,7 +4,7 @@ import { ROUNDING_MS } from '../engine/actions';
 import type { KeyView, LostWrite, OpView } from '../engine/types';
 import { markNode } from '../state/node-marks';
 import { makerOf, wasDeleted } from '../state/versions';
-import { type Copies, copiesOf, holdersOf, quoted, versionText } from './copies';
+import { type Copies, copiesOf, holdersOf, includes, quoted, versionText } from './copies';
 import { type Facts, keyText, lossSince } from './facts';
 import { hasHarmed } from './harm';
 import { consequences, holdersText } from './placement';
@@ -22,7 +22,9 @@ export function newestText(facts: Facts, view: KeyView): string {
   if (sibling) return siblingsText(facts, view, copies);
   if (version?.deleted) return `${holdersText(facts, copies, `the tombstone of ${key}`)}.`;
   const older = `the older version ${quoted(version?.value)}`;
-  const isOlder = lossOf(facts) || wasDeleted(facts.requests, view.key, version);
+  // The lost write may have been concurrent with the last one.
+  const isLast = version && includes(facts, lastAcknowledged(facts)?.versions ?? [], version);
+  const isOlder = (lossOf(facts) && !isLast) || wasDeleted(facts.requests, view.key, version);
   return `${holdersText(facts, copies, isOlder ? older : `the newest version of ${key}`)}.`;
 }
 
@@ -44,16 +46,19 @@ const lastAcknowledged = ({ requests, view }: Facts): OpView | undefined =>
   );
 
 /**
- * Under last write wins, a later write supersedes a lost one even if it has timed out. A live ring's
- * list of losses follows only acknowledged writes.
+ * A later write supersedes a lost one even if it has timed out: by its context, or under last write
+ * wins by its time. The list of losses does not show that.
  */
 function isRewritten({ snap, versioning, view, requests }: Facts, write: OpView): boolean {
-  if (!snap.live || versioning !== 'last-write-wins' || !view) return false;
+  const isByTime = snap.live && versioning === 'last-write-wins';
   const later = requests.filter(
-    ({ key, kind, started_ms }) =>
-      key === view.key && kind === 'put' && started_ms > write.started_ms,
+    ({ key, kind, started_ms, context }) =>
+      key === write.key &&
+      kind === 'put' &&
+      started_ms > write.started_ms &&
+      (isByTime || context === write.id),
   );
-  return view.alive.some(({ value }) => later.some((put) => put.value === value));
+  return Boolean(view?.alive.some(({ value }) => later.some((put) => put.value === value)));
 }
 
 /** Returns the key's lost write, unless a write has been acknowledged since. */

@@ -256,7 +256,13 @@ export const COPY_CLAUSES: Clause[] = [
           list(names),
           hints.map(({ node }) => node),
         ) &&
-        !list(owners).some((name) => storesIt(reading, name)) &&
+        // An owner may store a sibling of what its hint keeps.
+        list(owners).every((name) =>
+          hints.some(
+            ({ owner, versions }) =>
+              owner === name && versions.some((one) => !storesIt({ ...reading, it: [one] }, name)),
+          ),
+        ) &&
         areHintsDelivered(run, it, list(owners))
       );
     },

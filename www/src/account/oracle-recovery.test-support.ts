@@ -44,6 +44,12 @@ function isRecovery(
   for (const { node, owner } of event === 'hint-delivered' ? copiesIn(run.nodes, run.key) : [])
     if (receivers.includes(owner) && (run.isAbsent(node) || run.areSeparated(node, owner)))
       own.push({ kind: 'hint-delivered', from: node, to: owner, at_ms: moved_ms });
+  // Nor does one that has heard of the owner's removal meanwhile, and has redirected its hint.
+  for (const { node, owner } of event === 'hint-delivered'
+    ? copiesIn(run.at(moved_ms), run.key)
+    : [])
+    if (receivers.includes(owner) && run.suffered(owner, 'leave'))
+      own.push({ kind: 'hint-delivered', from: node, to: owner, at_ms: moved_ms });
   // A node that had the key, or all its keys, at the move is only updated.
   const wasEmpty = (name: string): boolean => {
     const [then, now] = [run.at(moved_ms + 1e-4), run.nodes].map((it) =>

@@ -192,13 +192,21 @@ function gapsOf(
   name: (node: number) => string,
 ): Gap[] {
   const { versions } = history.trace;
-  const own = history.copiesAt(at_ms).filter(({ hint_for }) => hint_for === null);
+  const all = history.copiesAt(at_ms);
+  const own = all.filter(({ hint_for }) => hint_for === null);
+  const ownVersions = own.flatMap((copy) => copy.versions);
+  const isTombstone = (one: number): boolean => versions[one]?.value === null;
+  // A hint may keep a value that is concurrent with the replicas' tombstones.
+  const isDeleted =
+    own.length > 0 &&
+    ownVersions.every(isTombstone) &&
+    all.every((copy) =>
+      copy.versions.every((it) => isTombstone(it) || history.has(ownVersions, it)),
+    );
   return history.replicasAt(at_ms).flatMap((replica) => {
     const stored = own.find(({ node }) => node === replica)?.versions ?? [];
     // A replica without any copy may have collected the tombstone.
-    const isCollected =
-      stored.length === 0 &&
-      own.every((copy) => copy.versions.every((one) => versions[one]?.value === null));
+    if (stored.length === 0 && isDeleted) return [];
     const lacked = followed.filter((version) => !history.has(stored, version));
     const missing = lacked
       .filter((old) =>
@@ -207,7 +215,6 @@ function gapsOf(
         ),
       )
       .filter((version) => history.copiesOf(version, at_ms).length > 0);
-    if (isCollected && own.length > 0) return [];
     return missing.map((number) => {
       const copies = history.copiesOf(number, at_ms);
       const { value = null, clock = {} } = versions[number] ?? {};
