@@ -60,7 +60,7 @@ test('in a lecture, the keyboard works the quorums, and the clicker goes on', as
   await page.keyboard.press('PageDown');
   await expect(page.locator('.lesson')).toContainText('Take W = 1');
   await page.keyboard.press('PageDown');
-  await expect(page.locator('.lesson')).toContainText('But another replica');
+  await expect(page.locator('.lesson')).toContainText('But B or C might answer first');
   await page.keyboard.press('PageDown');
   await button(page, /^Read from C/).press('Enter');
   await expect(finding(page)).toContainText('Stale read');

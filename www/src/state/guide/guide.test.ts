@@ -1,6 +1,7 @@
 import { beforeEach, expect, test, vi } from 'vitest';
 import { type Goal, minutesOf, type Predicate, type Step } from '../content/format';
 import type { ScenarioJson } from '../content/scenarios';
+import { screensOf } from '../content/screens';
 import { Guide } from './guide';
 import { CommandQueue } from './queue';
 import type { Reading, Run } from './reading';
@@ -501,4 +502,12 @@ test('16 commands and 16 more events may wait, and clearing drops them all', asy
     expect(work).toHaveBeenCalledTimes(isCleared ? 1 : 33);
     expect(work.mock.calls.at(-1)).toEqual(isCleared ? [false, 0] : [true, 15]);
   }
+});
+
+test('a lesson that is still loading shows no screen but its first', async () => {
+  const drawn: number[] = [];
+  run.load = async () => void drawn.push(guide.screen);
+  const step = { say: 'Third.', before: [{ say: 'First.' }, { say: 'Second.' }] };
+  await guide.open(lessonOf(step), 0, screensOf);
+  expect([...drawn, guide.screen]).toEqual([-2, -2]);
 });
