@@ -106,7 +106,7 @@ function picture({ result: { versions, latest } }: Shown): TemplateResult {
     ${versions.map((one, i) =>
       card(one, layout.cards[i] ?? { column: 0, y: 0 }, latest.includes(one.name)),
     )}</svg></div>
-    <p class="figure-legend">The shaded counter is the coordinator’s.
+    <p class="figure-legend">Shaded: the coordinator’s counter.
       ${versions.length > 1 ? 'Dashed: superseded.' : nothing}</p>`;
 }
 
