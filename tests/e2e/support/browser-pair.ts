@@ -14,7 +14,7 @@ interface Host extends HTMLElement {
   onClick?(event: Event): void;
 }
 type Browser = Pick<WebKit, 'goto' | 'evaluate' | 'mouse'>;
-type Sizes = Record<string, Size & { lineHeight: number }>;
+type Sizes = Record<string, Size & { lineHeight: number; siblings: number }>;
 
 const WAIT_MS = 120_000;
 /** Fonts and native controls differ a little. A fault exceeds both limits. */
@@ -40,7 +40,8 @@ function sizesOf({ shadowRoot }: Host): Sizes {
     const { width, height } = one.getBoundingClientRect();
     const mayWrap = words.includes(' ') && !one.matches('select');
     const lineHeight = mayWrap ? 1.5 * Number.parseFloat(style.fontSize) : 0;
-    sizes[`${name} (${counts[name]})`] = { width, height, lineHeight };
+    const siblings = one.parentElement?.childElementCount ?? 0;
+    sizes[`${name} (${counts[name]})`] = { width, height, lineHeight, siblings };
   }
   return sizes;
 }
@@ -54,8 +55,12 @@ function differences(webkit: Sizes, chromium: Sizes, isSameState: boolean): stri
     size ? `${Math.round(size.width)} by ${Math.round(size.height)}` : 'missing';
   return Object.keys({ ...webkit, ...chromium }).flatMap((name) => {
     const [a, b] = [webkit[name], chromium[name]];
+    // A button that fills its row is narrower beside a control that only one browser offers.
+    const mayDiffer = !isSameState && a?.siblings !== b?.siblings;
     const isClose =
-      a && b ? !isFar(a.width, b.width) && !isFar(a.height, b.height, b.lineHeight) : !isSameState;
+      a && b
+        ? (mayDiffer || !isFar(a.width, b.width)) && !isFar(a.height, b.height, b.lineHeight)
+        : !isSameState;
     return isClose ? [] : `${name}: ${text(a)} in WebKit, ${text(b)} in Chromium`;
   });
 }

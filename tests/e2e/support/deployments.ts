@@ -66,7 +66,26 @@ export async function settled(page: Page): Promise<void> {
     const { installing, waiting, active } = await navigator.serviceWorker.ready;
     return (installing ?? waiting ?? active)?.state;
   };
-  await expect.poll(() => page.evaluate(state), { ...SLOW, intervals: [100] }).toBe('activated');
+  const advance = async () => {
+    if ((await page.evaluate(state)) === 'installed') await stopIdleWorkers(page);
+    return page.evaluate(state);
+  };
+  await expect.poll(advance, { ...SLOW, intervals: [100] }).toBe('activated');
+}
+
+/**
+ * A request can restart the outgoing worker just as Chromium stops it. Its successor then waits for
+ * the next stop, but Chromium does not stop an idle worker while a debugger is attached.
+ */
+async function stopIdleWorkers(page: Page): Promise<void> {
+  if (page.context().browser()?.browserType().name() !== 'chromium') return;
+  await page.waitForLoadState('networkidle');
+  const isWaiting = async () => (await navigator.serviceWorker.ready).waiting !== null;
+  if (!(await page.evaluate(isWaiting))) return;
+  const session = await page.context().newCDPSession(page);
+  await session.send('ServiceWorker.enable');
+  await session.send('ServiceWorker.stopAllWorkers');
+  await session.detach();
 }
 
 export class Site {
