@@ -1,6 +1,7 @@
 // What the real cart says after a timeout, a partition, a repair and a lost disk.
 
 import { beforeAll, expect, test } from 'vitest';
+import { accountOf } from '../../www/src/account/account';
 import { afterRecording, recordingLabelPlace } from '../../www/src/features/live/recording-words';
 import { whatIfOffer } from '../../www/src/features/live/what-if';
 import { replicaLabels } from '../../www/src/ui/ring/labels';
@@ -109,6 +110,18 @@ test.each([
       await says(one, new RegExp(`^${TIMED_OUT} ${text}`), 0);
     }),
 );
+
+test('a timeout’s account does not say that a replica lacks the write before it has reported', () =>
+  withCart(async (one) => {
+    await pauseAfter(one, 0);
+    await nextHop(one);
+    for (const node of 'AB') await fault(one, node);
+    await finish(one);
+    const { facts } = one.narration().statement;
+    const unreported = [facts.snap.ring.nodes.findIndex(({ name }) => name === 'B')];
+    const snap = { ...facts.snap, live: { ...facts.snap.live, unreported } };
+    expect(accountOf({ ...facts, snap })).toContain('B went down too.');
+  }));
 
 test.each([
   ['Read repair', 1_500],
