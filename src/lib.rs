@@ -143,7 +143,8 @@ pub mod node;
 mod outcomes;
 #[doc(hidden)]
 pub mod protocol;
-mod settings;
+#[doc(hidden)]
+pub mod settings;
 #[doc(hidden)]
 pub mod sim;
 #[doc(hidden)]
@@ -165,12 +166,11 @@ pub use self::{
         Start,
     },
     node::Node,
-    protocol::config::{Config, FailureDetection, Limits, QuorumRule},
+    protocol::config::{Config, FailureDetection, Limits, Profile, QuorumRule, ReadRepair},
     protocol::message::{
         ClientReply, Failure, FailureReason, Input, Message, Op, Outbox, Put, Recovered, Reply,
         Stored, Write,
     },
-    protocol::profile::Profile,
     sim::op::Outcome,
     sim::report::{Report, verdict},
     sim::scenario::{BadInput, Scenario},

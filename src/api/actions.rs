@@ -1,6 +1,7 @@
 //! What a run's script has done, and the settings that it runs under.
 
 use super::Quorum;
+use super::observer::FlagOrWord;
 
 api! {
     #[derive(Copy, PartialEq, Eq, serde::Deserialize)]
@@ -115,11 +116,4 @@ api! {
         pub load_shedding: bool,
         pub balance_zones: bool,
     }
-}
-
-#[derive(Clone, Debug, serde::Serialize)]
-#[serde(untagged)]
-pub enum FlagOrWord {
-    Flag(bool),
-    Word(&'static str),
 }

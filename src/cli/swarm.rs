@@ -11,7 +11,7 @@ use std::time::Instant as RealInstant;
 
 use clap::Args;
 use dynamo_playground::base::time::Instant;
-use dynamo_playground::protocol::profile::Profile;
+use dynamo_playground::protocol::config::Profile;
 use dynamo_playground::sim::scenario::Scenario;
 use dynamo_playground::sim::swarm::summary::Summary;
 use dynamo_playground::sim::swarm::verdict::tried_in;

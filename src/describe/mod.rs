@@ -4,5 +4,6 @@ pub mod captions;
 pub mod failure;
 pub mod kind;
 pub mod notice;
+mod settings;
 pub mod versions;
 pub(crate) mod zones;

@@ -41,7 +41,7 @@ use crate::host::scan::Scans;
 use crate::host::start::{BadStart, Founding, Start, check_zone};
 use crate::host::trace::Trace;
 use crate::node::{Node, NodeView, PartialChunk};
-use crate::protocol::config::Config;
+use crate::protocol::config::{Config, Profile};
 use crate::protocol::message::{
     Admin, ClientReply, Input, Message, Notice, Origin, Outbox, Recovered, Write,
 };
@@ -61,7 +61,6 @@ pub struct Host {
     node: Node,
     commit: Commit,
     keeping: Keeping,
-    is_repair_blocking: bool,
     /// Why the node refuses puts, if it does.
     fullness: Option<Fullness>,
     /// Whether the driver says that its disk is nearly full.
@@ -208,10 +207,11 @@ impl Host {
         let mut actors = ActorNumbers::default();
         stored.writes().for_each(|write| actors.add(&write));
         let recovered = Recovered { stored: stored.clone(), view, seeds: Rc::new([]) };
-        let config = Rc::new(Config { is_patient: true, ..Config::clone(&start.config) });
+        let profile = Profile::Production;
+        let config =
+            Rc::new(Config { profile, balance_zones: true, ..Config::clone(&start.config) });
         let mut node = Node::new(me, config, recovered, seed);
         node.set_full_nodes(&[]);
-        node.set_zone_balancing(true);
         node.guard_late_return(now.wall);
         let mut host = Host {
             me,
@@ -219,7 +219,6 @@ impl Host {
             node,
             commit: Commit::default(),
             keeping: Keeping::new(stored, read.format, read.kept, is_damaged),
-            is_repair_blocking: false,
             fullness: None,
             is_disk_full: false,
             has_stored_records: false,
@@ -249,7 +248,6 @@ impl Host {
             start,
         };
         host.keeping.set_modes(journal::stored_modes(journal));
-        host.restore_read_repair();
         host.outbox.writes.extend(founded.map(Write::View));
         host.give(now, Input::Wakeup);
         if !was_member && host.start.founding == Founding::Found {

@@ -16,8 +16,8 @@ use crate::base::id::NodeId;
 use crate::base::rng::Rng;
 use crate::base::time::{Instant, Now, Span, WallTime};
 use crate::data::partitioning::Partitioning;
+use crate::protocol::config::Profile;
 use crate::protocol::message::Reply;
-use crate::protocol::profile::Profile;
 use crate::wire::{self, Secret};
 
 struct Ring {

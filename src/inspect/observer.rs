@@ -3,8 +3,8 @@
 use base64ct::{Base64Unpadded, Encoding as _};
 
 use crate::api::observer::{
-    FlagOrWord, KeyReport, NodeReport, PacketMessage, Receipt, ReportedCopy, ReportedVersion,
-    ReportedView, RingSettings, TraceDetail, TraceEvent, TracedMessage,
+    KeyReport, NodeReport, PacketMessage, Receipt, ReportedCopy, ReportedVersion, ReportedView,
+    RingSettings, TraceDetail, TraceEvent, TracedMessage,
 };
 use crate::api::{Membership, OpKind, Outcome};
 use crate::base::blob::Key;
@@ -18,7 +18,6 @@ use crate::host::Host;
 use crate::host::trace::{Detail, Event, Excerpt, Exchange, Hop, exchange_of};
 use crate::inspect::peer::PeerView;
 use crate::protocol::message::Notice;
-use crate::protocol::modes::ReadRepair;
 use crate::wire::{self, FORMAT_VERSION};
 
 /// What an observer wants to know.
@@ -86,10 +85,7 @@ impl PeerView<'_> {
             w: config.w,
             versioning: modes.versioning.to_string(),
             quorum: modes.quorum_word(),
-            read_repair: match modes.read_repair {
-                ReadRepair::Blocking => FlagOrWord::Word(modes.read_repair_word()),
-                other => FlagOrWord::Flag(other == ReadRepair::On),
-            },
+            read_repair: config.read_repair.into(),
         }
     }
 

@@ -1,10 +1,9 @@
 //! A run's settings, with every default resolved.
 
 use super::views::quorum;
-use crate::api::actions::{FlagOrWord, RunSettings};
+use crate::api::actions::RunSettings;
 use crate::data::version::Versioning;
-use crate::protocol::config::FailureDetection;
-use crate::protocol::profile::Profile;
+use crate::protocol::config::{FailureDetection, Profile};
 use crate::sim::setup::Coordination;
 use crate::sim::spec::Spec;
 
@@ -15,7 +14,7 @@ pub(crate) fn settings(spec: &Spec) -> RunSettings {
         Coordination::Client { poll } => ("client", Some(poll.as_ms_f64())),
     };
     RunSettings {
-        profile: match Profile::of(config) {
+        profile: match config.profile {
             Profile::Paper => "paper",
             Profile::Production => "production",
         },
@@ -38,10 +37,7 @@ pub(crate) fn settings(spec: &Spec) -> RunSettings {
             FailureDetection::Gossip => "gossip",
             FailureDetection::Local => "local",
         },
-        read_repair: match spec.base.is_repair_blocking {
-            true => FlagOrWord::Word("blocking"),
-            false => FlagOrWord::Flag(config.read_repair),
-        },
+        read_repair: config.read_repair.into(),
         hinted_handoff: config.hinted_handoff,
         anti_entropy: config.anti_entropy,
         gossip_interval_ms: config.gossip_interval.as_ms_f64(),
@@ -60,7 +56,7 @@ pub(crate) fn settings(spec: &Spec) -> RunSettings {
         service_ms: spec.base.service.as_ms_f64(),
         queue_max: spec.base.queue_max,
         load_shedding: spec.load_shedding,
-        balance_zones: spec.balance_zones,
+        balance_zones: config.balance_zones,
     }
 }
 

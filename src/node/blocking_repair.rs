@@ -28,18 +28,11 @@ use crate::protocol::coordinator::write_back::WriteBack;
 use crate::protocol::message::{Durability, FailureReason, Message, Notice, Origin, Outbox, Reply};
 
 impl Node {
-    /// Turns blocking read repair on or off. All nodes of a ring need the same setting.
-    ///
-    /// This is not a field of [`Config`], because programs may list all of those.
-    pub fn set_blocking_read_repair(&mut self, is_blocking: bool) {
-        self.is_repair_blocking = is_blocking;
-    }
-
     /// Returns whether enough replicas appear to be up to hold a read's result. Otherwise refuses
     /// the read at once (D5).
     #[inline]
     pub(super) fn can_repair(&self, origin: Origin, quorum: &Quorum, out: &mut Outbox) -> bool {
-        if !self.is_repair_blocking {
+        if !self.config.is_repair_blocking() {
             return true;
         }
         let n = self.ring().homes(quorum.partition).len();
@@ -54,14 +47,14 @@ impl Node {
     /// A response counts as a durable copy of the result, so it must not come from a write buffer.
     #[inline]
     pub(super) fn flush_for_blocking_read(&self, out: &mut Outbox) {
-        if self.is_repair_blocking && self.config.write_buffer > 0 {
+        if self.config.is_repair_blocking() && self.config.write_buffer > 0 {
             out.durability = Durability::Everything;
         }
     }
 
     /// Stores a read repair, durably if it is a blocking one. Returns whether it was stored.
     pub(super) fn store_repair(&mut self, key: &Key, record: &Record, out: &mut Outbox) -> bool {
-        if self.is_repair_blocking {
+        if self.config.is_repair_blocking() {
             out.durability = Durability::Everything;
         }
         self.is_home_of(key) && self.store_own(key, record, out)

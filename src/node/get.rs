@@ -22,6 +22,7 @@ use crate::data::version::{Clock, Context, Record};
 use crate::node::Node;
 use crate::node::quorum::{Quorum, answer, refuse, watch_trip};
 use crate::node::recovery::prune;
+use crate::protocol::config::ReadRepair;
 use crate::protocol::coordinator::get::GetOp;
 use crate::protocol::coordinator::table::{Kind, Running};
 use crate::protocol::coordinator::tally::{Progress, Tally};
@@ -162,7 +163,7 @@ impl Node {
             prune(&self.config, &mut context, merged.map_or(&[], |held| held.versions()), out);
             let (origin, deadline) = (running.origin, running.deadline);
             let reply = Reply::Got { siblings, context }.into();
-            if self.is_repair_blocking {
+            if self.config.is_repair_blocking() {
                 self.begin_write_back(now, sequence, reply, out);
             } else {
                 self.watch_answer(now, origin, deadline, out);
@@ -189,7 +190,9 @@ impl Node {
         }
         let (key, partition) = (running.key.clone(), running.partition);
         let ring = self.membership.view().ring();
-        let is_due = |&(node, _): &_| self.config.read_repair && ring.is_home(partition, node);
+        let is_due = |&(node, _): &_| {
+            self.config.read_repair != ReadRepair::Off && ring.is_home(partition, node)
+        };
         let stale: SmallVec<[(NodeId, Record); 4]> = op.repairs().filter(is_due).collect();
         let is_oversized = op.merged().as_ref().is_some_and(|merged| !merged.fits());
         match op.tally.is_unanimous() {
@@ -218,7 +221,7 @@ impl Node {
         (key, record): (&Key, &Record),
         out: &mut Outbox,
     ) {
-        if self.store_repair(key, record, out) || !self.is_repair_blocking {
+        if self.store_repair(key, record, out) || !self.config.is_repair_blocking() {
             out.send(from, Message::Repaired { request });
         }
     }

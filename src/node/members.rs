@@ -24,14 +24,13 @@ pub(super) struct Members {
     pub told: Option<u64>,
     /// The digest of the last view whose tokens needed no repair.
     balanced: Option<u64>,
-    balances_zones: bool,
 }
 
 impl Config {
     /// Returns how nodes with these settings assign tokens.
-    pub(crate) fn planner(&self, balances_zones: bool) -> Planner {
+    pub(crate) fn planner(&self) -> Planner {
         match self.follows(Rule::BalanceReplicas) {
-            _ if balances_zones => Planner::ACROSS_ZONES,
+            _ if self.balance_zones => Planner::ACROSS_ZONES,
             true => Planner::BY_REPLICAS,
             false => Planner::BY_TOKENS,
         }
@@ -39,16 +38,6 @@ impl Config {
 }
 
 impl Node {
-    /// Makes the node balance the load in a ring with zones too. The released [`Config`] has no
-    /// field for it.
-    pub(crate) fn set_zone_balancing(&mut self, is_on: bool) {
-        self.members.balances_zones = is_on;
-    }
-
-    fn planner(&self) -> Planner {
-        self.config.planner(self.members.balances_zones)
-    }
-
     pub(super) fn on_admin(&mut self, now: Instant, admin: Admin, out: &mut Outbox) {
         match admin {
             Admin::Join(newcomer) => self.admit(now, &newcomer, out),
@@ -66,7 +55,7 @@ impl Node {
                 let view = self.membership.view().clone();
                 let has_others = view.joined().any(|other| other.node != node);
                 if view.has_joined(node) && has_others {
-                    let after = self.planner().with_leave(&view, node, self.now_told());
+                    let after = self.config.planner().with_leave(&view, node, self.now_told());
                     self.decide(now, after, out);
                 }
             }
@@ -135,7 +124,7 @@ impl Node {
             && self.seeds.iter().all(|&seed| seed == self.id)
             && newcomer.node == self.id;
         let founds = knows_nobody && !view.ring().is_known();
-        let after = self.planner().with_join(&view, newcomer, founds, self.now_told());
+        let after = self.config.planner().with_join(&view, newcomer, founds, self.now_told());
         self.decide(now, after, out);
     }
 
@@ -208,7 +197,7 @@ impl Node {
         let view = self.membership.view().clone();
         if view.has_joined(self.id) && view.ring().is_known() && view.ring().tokens_of(self.id) == 0
         {
-            let after = self.planner().with_share(&view, self.id);
+            let after = self.config.planner().with_share(&view, self.id);
             self.decide(now, after, out);
         }
     }
@@ -217,7 +206,8 @@ impl Node {
     /// member that is believed up does this. If two nodes do, their views merge.
     pub(super) fn repair_tokens(&mut self, now: Instant, out: &mut Outbox) {
         let view = self.membership.view();
-        if self.members.balanced == Some(view.digest()) || !self.planner().needs_repair(view) {
+        if self.members.balanced == Some(view.digest()) || !self.config.planner().needs_repair(view)
+        {
             self.members.balanced = Some(view.digest());
             return;
         }
@@ -225,7 +215,7 @@ impl Node {
         let is_up = |&node: &NodeId| node == self.id || !self.is_suspected(node);
         let mut members = view.joined().map(|member| member.node);
         if members.find(is_up) == Some(self.id) {
-            let after = self.planner().repaired(&view, self.id);
+            let after = self.config.planner().repaired(&view, self.id);
             self.decide(now, after, out);
         }
     }

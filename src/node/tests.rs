@@ -7,6 +7,7 @@ use crate::base::time::{Span, WallTime};
 use crate::data::version::{Clock, Content, Record, Siblings, Version, Versioning};
 use crate::data::view::View;
 use crate::protocol::config::FORWARD_HOPS_MAX;
+use crate::protocol::config::{Profile, ReadRepair};
 use crate::protocol::message::{Admin, Asks, ClientReply, FailureReason, Put, Reply};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;

@@ -12,6 +12,8 @@ use crate::data::version::{Clock, Versioning};
 /// [`Config::checked`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Config {
+    /// The rules that the node follows. [`Profile::config`] returns the matching defaults.
+    pub profile: Profile,
     /// N: how many nodes keep a copy of each key. 1 to [`N_MAX`]. (§4.3)
     pub n: usize,
     /// R: answers a get waits for. 1 to N. (§4.5)
@@ -21,7 +23,7 @@ pub struct Config {
     /// Whose answers count toward R and W. (§4.5, §4.6)
     pub quorum: QuorumRule,
     /// Whether a get writes the reconciled version back to stale replicas. (§5)
-    pub read_repair: bool,
+    pub read_repair: ReadRepair,
     /// Whether hints are delivered; they are stored either way. (§4.6)
     pub hinted_handoff: bool,
     /// Whether replicas are compared, and what differs is merged, without being asked. (§4.7)
@@ -50,9 +52,6 @@ pub struct Config {
     pub request_timeout: Span,
     /// After this a silent replica, or a silent forward, is replaced by the next node.
     pub replica_timeout: Span,
-    /// Whether the node follows the rules of [`Profile::Production`](crate::Profile::Production),
-    /// which include patience with slow replicas. A [`Host`](crate::Host) always does.
-    pub is_patient: bool,
     /// A heartbeat unchanged for longer is stale. Only in [`FailureDetection::Gossip`].
     pub suspect_after: Span,
     /// In its place, where it is given: the phi from which on a heartbeat is stale, in thousandths.
@@ -72,7 +71,31 @@ pub struct Config {
     pub admission_control: bool,
     /// How long 99 of 100 clients are to wait at most. (§6.5: 50 ms)
     pub admission_p99: Span,
+    /// Whether tokens move until the load is as even as the zones' sizes allow. A
+    /// [`Host`](crate::Host) always does this.
+    pub balance_zones: bool,
     pub limits: Limits,
+}
+
+/// The rules that a node follows, and the defaults of its settings.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Profile {
+    /// The paper's design, with fixed timers that people can follow.
+    #[default]
+    Paper,
+    /// What real rings run: it adds safeguards against slow nodes, slow links and lost disks.
+    Production,
+}
+
+/// What a read does about the stale replicas that it finds.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum ReadRepair {
+    /// It replies, and then updates them.
+    #[default]
+    On,
+    Off,
+    /// It replies only when they have acknowledged the update (D32).
+    Blocking,
 }
 
 /// Whose answers count toward R and W, and whether anybody stands in for a home.
@@ -191,11 +214,12 @@ impl Default for Limits {
 impl Default for Config {
     fn default() -> Config {
         Config {
+            profile: Profile::Paper,
             n: 3,
             r: 2,
             w: 2,
             quorum: QuorumRule::Sloppy,
-            read_repair: true,
+            read_repair: ReadRepair::On,
             hinted_handoff: true,
             anti_entropy: true,
             versioning: Versioning::VectorClock,
@@ -208,7 +232,6 @@ impl Default for Config {
             anti_entropy_interval: Span::from_ms(10_000),
             request_timeout: Span::from_ms(1_000),
             replica_timeout: Span::from_ms(100),
-            is_patient: false,
             suspect_after: Span::from_ms(10_000),
             suspect_phi: None,
             reap_after: Span::from_ms(60_000),
@@ -217,6 +240,7 @@ impl Default for Config {
             durable_replica: false,
             admission_control: true,
             admission_p99: Span::from_ms(50),
+            balance_zones: false,
             limits: Limits::default(),
         }
     }
@@ -244,6 +268,11 @@ const INTERVAL_MAX: Span = Span::from_ms(3_600_000);
 const INTERVAL_MIN: Span = Span::from_ms(1);
 
 impl Config {
+    #[inline]
+    pub(crate) fn is_repair_blocking(&self) -> bool {
+        self.read_repair == ReadRepair::Blocking
+    }
+
     /// The settings, or the first that is out of range.
     pub fn checked(self) -> Result<Config, ConfigError> {
         within("n", self.n, 1, N_MAX)?;

@@ -14,7 +14,7 @@ pub(crate) mod flow;
 pub mod handoff;
 pub mod membership;
 pub mod message;
-pub(crate) mod modes;
+pub mod modes;
 pub mod profile;
 pub mod reaping;
 pub mod transfer;

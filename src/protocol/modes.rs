@@ -1,17 +1,10 @@
 //! The settings besides N, R and W that a real ring stores, and that all its nodes must share.
 
 use crate::data::version::Versioning;
-use crate::protocol::config::{Config, QuorumRule};
+use crate::protocol::config::{Config, QuorumRule, ReadRepair};
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum ReadRepair {
-    On,
-    Off,
-    Blocking,
-}
-
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) struct Modes {
+pub struct Modes {
     pub versioning: Versioning,
     pub quorum: QuorumRule,
     pub read_repair: ReadRepair,
@@ -39,13 +32,8 @@ impl Default for Modes {
 }
 
 impl Modes {
-    pub fn of(config: &Config, is_repair_blocking: bool) -> Modes {
-        let read_repair = match (config.read_repair, is_repair_blocking) {
-            (_, true) => ReadRepair::Blocking,
-            (true, false) => ReadRepair::On,
-            (false, false) => ReadRepair::Off,
-        };
-        Modes { versioning: config.versioning, quorum: config.quorum, read_repair }
+    pub fn of(&Config { versioning, quorum, read_repair, .. }: &Config) -> Modes {
+        Modes { versioning, quorum, read_repair }
     }
 
     /// Returns every combination.

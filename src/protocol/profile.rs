@@ -1,18 +1,7 @@
 //! Everything in which the nodes of real rings differ from those of the paper.
 
 use crate::data::version::Versioning;
-use crate::protocol::config::{Config, Limits};
-
-/// The rules that a node follows, and the defaults of its settings.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum Profile {
-    /// The paper's design, with fixed timers that people can follow.
-    #[default]
-    Paper,
-    /// What real rings run: it adds safeguards against slow nodes, slow links and lost disks.
-    Production,
-}
+use crate::protocol::config::{Config, Limits, Profile};
 
 /// A rule that only [`Profile::Production`] has. The numbers refer to the manual's deviations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -73,18 +62,12 @@ pub(crate) const KEPT_BYTES_MAX: usize = 256 << 20;
 pub(crate) const KEPT_BYTES_PER_GRAVE: usize = 512;
 
 impl Profile {
-    /// Returns the profile that a node with these settings follows.
-    #[inline]
-    pub fn of(config: &Config) -> Profile {
-        if config.is_patient { Profile::Production } else { Profile::Paper }
-    }
-
     /// Returns the default settings of this profile. They also select it.
     pub fn config(self) -> Config {
         match self {
             Profile::Paper => Config::default(),
             Profile::Production => Config {
-                is_patient: true,
+                profile: self,
                 // Plain clocks lose one of two concurrent puts through one node (D16).
                 versioning: Versioning::Dotted,
                 // A put that is forwarded twice becomes two versions (D29).
@@ -118,6 +101,6 @@ impl Config {
         if SWITCHED_OFF.get() == Some(rule) {
             return false;
         }
-        Profile::of(self) == Profile::Production
+        self.profile == Profile::Production
     }
 }

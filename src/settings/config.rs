@@ -2,18 +2,14 @@
 
 use super::bad_input::BadInput;
 use super::config_form::{
-    ConfigForm, DetectionWord, PARTITIONS_MAX, ProfileWord, QuorumWord, ReadRepairForm,
-    VersioningWord,
+    ConfigForm, DetectionWord, PARTITIONS_MAX, ProfileWord, QuorumWord, VersioningWord,
 };
-use super::form::read;
-use super::json::Json;
 use super::scalar::thousandths;
 use super::terms::Interval;
 use crate::base::time::Span;
 use crate::data::partitioning::Partitioning;
 use crate::data::version::Versioning;
-use crate::protocol::config::{Config, FailureDetection, QuorumRule};
-use crate::protocol::profile::Profile;
+use crate::protocol::config::{Config, FailureDetection, Profile, QuorumRule, ReadRepair};
 
 const PARTITIONS_MIN: u64 = 64;
 /// "Q >> N and Q >> S*T" (§6.2): so many partitions to a node, where the limit allows it.
@@ -26,24 +22,11 @@ pub fn config(
     nodes: usize,
     salt: u64,
 ) -> Result<(Config, Partitioning), BadInput> {
-    config_with(Profile::Paper, form, nodes, salt)
-}
-
-/// Returns the profile that a valid `config` names. The released [`ConfigForm`] has no such field.
-pub(crate) fn named_profile(config: &Json) -> Option<Profile> {
-    Some(match read(config.get("profile")?).ok()? {
-        ProfileWord::Paper => Profile::Paper,
-        ProfileWord::Production => Profile::Production,
-    })
-}
-
-/// Like [`config`], with the rules and defaults of `profile`.
-pub(crate) fn config_with(
-    profile: Profile,
-    form: &ConfigForm,
-    nodes: usize,
-    salt: u64,
-) -> Result<(Config, Partitioning), BadInput> {
+    let profile = match form.profile {
+        Some(ProfileWord::Production) => Profile::Production,
+        Some(ProfileWord::Paper) | None => Profile::Paper,
+    };
+    let read_repair = form.read_repair.unwrap_or_default();
     let default = profile.config();
     let n = form.n.map_or(default.n.min(nodes), |n| n.0 as usize);
     if n > nodes {
@@ -54,6 +37,7 @@ pub(crate) fn config_with(
         given.map_or(default, |ms| Span::from_ms_f64(ms.0))
     };
     let config = Config {
+        profile,
         n,
         r: form.r.map_or(default.r.min(n), |r| r.0 as usize),
         w: form.w.map_or(default.w.min(n), |w| w.0 as usize),
@@ -62,7 +46,7 @@ pub(crate) fn config_with(
             Some(QuorumWord::Primaries) => QuorumRule::Primaries,
             Some(QuorumWord::Sloppy) | None => QuorumRule::Sloppy,
         },
-        read_repair: form.read_repair != Some(ReadRepairForm::Off),
+        read_repair,
         hinted_handoff: form.hinted_handoff.unwrap_or(default.hinted_handoff),
         anti_entropy: form.anti_entropy.unwrap_or(default.anti_entropy),
         versioning: match form.versioning {
@@ -78,7 +62,7 @@ pub(crate) fn config_with(
         // A put that is forwarded twice leaves siblings, which no read repair removes (D32).
         forward_puts: form
             .forward_puts
-            .unwrap_or(default.forward_puts && !form.is_repair_blocking()),
+            .unwrap_or(default.forward_puts && read_repair != ReadRepair::Blocking),
         safe_recovery: form.safe_recovery.unwrap_or(default.safe_recovery),
         failure_detection: match form.failure_detection {
             Some(DetectionWord::Local) => FailureDetection::Local,
@@ -89,7 +73,6 @@ pub(crate) fn config_with(
         anti_entropy_interval: span(form.anti_entropy_interval_ms, default.anti_entropy_interval),
         request_timeout: span(form.request_timeout_ms, default.request_timeout),
         replica_timeout: span(form.replica_timeout_ms, default.replica_timeout),
-        is_patient: default.is_patient,
         suspect_after: span(form.suspect_after_ms, default.suspect_after),
         reap_after: span(form.reap_after_ms, default.reap_after),
         suspect_phi: form.suspect_phi.map(|phi| thousandths(phi.0)),
@@ -98,6 +81,7 @@ pub(crate) fn config_with(
         durable_replica: form.durable_replica.unwrap_or(default.durable_replica),
         admission_control: form.admission_control.unwrap_or(default.admission_control),
         admission_p99: span(form.admission_p99_ms, default.admission_p99),
+        balance_zones: form.balance_zones.unwrap_or(default.balance_zones),
         limits: default.limits,
     };
     let config = config.checked().map_err(|refused| {

@@ -8,6 +8,7 @@ use super::scalar::{Between, Factor, Millis, Phi, Whole, as_whole};
 use super::terms::{Interval, Name, NetworkForm, Quorum, ZoneText};
 use super::word::words;
 use crate::data::limits;
+use crate::protocol::config::ReadRepair;
 
 /// What §6 of the paper runs with, where a scenario says nothing.
 const NODES: u64 = 6;
@@ -72,7 +73,7 @@ object! {
         failure_detection: Option<DetectionWord> = default,
         /// If true (default), a read updates the stale replicas that it finds (§5). With
         /// "blocking", it replies only when they have acknowledged the update.
-        read_repair: Option<ReadRepairForm> = default,
+        read_repair: Option<ReadRepair> = default,
         /// If false, hinted replicas are stored but never delivered (§4.6). Default: true.
         hinted_handoff: Option<bool> = default,
         /// If true (default), replicas compare Merkle trees and repair differences (§4.7).
@@ -119,44 +120,27 @@ object! {
         /// are rejected. Default: 10,000.
         queue_max: Option<Whole<1, QUEUE_MAX>> = default,
         network: Option<NetworkForm> = default,
-    } + {
         /// The rules that the nodes follow. "paper" (default): the paper's. "production": those of
         /// real rings, with their defaults for `versioning`, `forward_puts` and `safe_recovery`.
-        profile: ProfileWord,
+        profile: Option<ProfileWord> = default,
         /// Whether a machine refuses new requests while its queue stays slow, and drops work whose
         /// timeout has passed. It has no effect without `service_ms`. Default: false.
-        load_shedding: bool,
+        load_shedding: Option<bool> = default,
         /// Whether tokens move until the load is as even as the zones' sizes allow, as in real
         /// rings. It applies to strategy 3 with equal weights. Default: false.
-        balance_zones: bool,
+        balance_zones: Option<bool> = default,
     }
 }
 
-/// `true`, `false` or `"blocking"`.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-#[non_exhaustive]
-pub enum ReadRepairForm {
-    #[default]
-    On,
-    Off,
-    Blocking,
-}
-
-impl Form for ReadRepairForm {
+impl Form for ReadRepair {
     fn read(&mut self, json: &Json) -> Result<(), BadInput> {
         *self = match (json.as_bool(), json.as_str()) {
-            (Some(true), _) => ReadRepairForm::On,
-            (Some(false), _) => ReadRepairForm::Off,
-            (_, Some("blocking")) => ReadRepairForm::Blocking,
+            (Some(true), _) => ReadRepair::On,
+            (Some(false), _) => ReadRepair::Off,
+            (_, Some("blocking")) => ReadRepair::Blocking,
             _ => return refused(json, "true, false or \"blocking\""),
         };
         Ok(())
-    }
-}
-
-impl ConfigForm {
-    pub(crate) fn is_repair_blocking(&self) -> bool {
-        self.read_repair == Some(ReadRepairForm::Blocking)
     }
 }
 

@@ -1,9 +1,9 @@
 //! The options of one node of a real ring: names, secret, address, and the scenario's own `config`
 //! where it applies, so that a ring of tabs is configured in the words of a simulated one.
-//! Its profile is always [`Profile::Production`].
+//! Its profile is always the production profile.
 
 use super::bad_input::BadInput;
-use super::config_form::{ConfigForm, QuorumWord, ReadRepairForm, VersioningWord};
+use super::config_form::{ConfigForm, ProfileWord, QuorumWord, VersioningWord};
 use super::form::{object, read};
 use super::scalar::Whole;
 use super::{config, text};
@@ -12,8 +12,8 @@ use crate::data::partitioning::Partitioning;
 use crate::data::version::Versioning;
 use crate::protocol::config::{Config, N_MAX, QuorumRule};
 use crate::protocol::message::Replication;
-use crate::protocol::modes::{Modes, ReadRepair};
-use crate::protocol::profile::{KEPT_BYTES_MAX, KEPT_BYTES_PER_GRAVE, Profile};
+use crate::protocol::modes::Modes;
+use crate::protocol::profile::{KEPT_BYTES_MAX, KEPT_BYTES_PER_GRAVE};
 
 /// What a node of a real ring is given. Names and secret are checked by who uses them.
 #[derive(Clone, Debug)]
@@ -29,12 +29,6 @@ pub struct PeerOptions {
     pub kept_bytes_max: usize,
     pub config: Config,
     pub partitioning: Partitioning,
-    pub is_repair_blocking: bool,
-}
-
-/// The options that the released [`PeerOptions`] has no fields for.
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
-pub(crate) struct ZoneOptions {
     /// Empty if none was given.
     pub zone: String,
     /// The zones of the ring's founders, in their order.
@@ -50,9 +44,8 @@ object! {
         config: ConfigForm = default,
         found: bool = default,
         kept_mib_max: Option<Whole<1, 1_024>> = default,
-    } + {
-        zone: String,
-        founder_zones: Vec<String>,
+        zone: Option<String> = default,
+        founder_zones: Option<Vec<String>> = default,
     }
 }
 
@@ -73,21 +66,13 @@ const SIMULATED: [&str; 12] = [
 ];
 
 impl PeerOptions {
-    pub fn parse(json: &str) -> Result<PeerOptions, BadInput> {
-        PeerOptions::parse_with(json, None)
-    }
-
-    /// Parses the options of a node that has run before. N, R and W default to the stored values.
-    pub fn parse_with(json: &str, stored: Option<Replication>) -> Result<PeerOptions, BadInput> {
-        PeerOptions::parse_with_modes(json, stored, Modes::default()).map(|(options, _)| options)
-    }
-
-    /// Like [`PeerOptions::parse_with`]. Versioning, quorum and read repair default to `modes`.
-    pub(crate) fn parse_with_modes(
+    /// Parses a node's options. N, R and W default to `stored`, if the node has run before.
+    /// Versioning, quorum and read repair default to `modes`.
+    pub fn parse(
         json: &str,
         stored: Option<Replication>,
         modes: Modes,
-    ) -> Result<(PeerOptions, ZoneOptions), BadInput> {
+    ) -> Result<PeerOptions, BadInput> {
         let json = text::parse(json)?;
         let mut form: PeerForm = read(&json)?;
         if let Some(config) = json.get("config")
@@ -100,7 +85,7 @@ impl PeerOptions {
                 "only settings of real rings; remove it",
             ));
         }
-        if json.get("config").and_then(config::named_profile) == Some(Profile::Paper) {
+        if *form.config.profile.get_or_insert(ProfileWord::Production) == ProfileWord::Paper {
             let allowed = "only \"production\" in a real ring";
             return Err(BadInput::new("config.profile", "\"paper\"", allowed));
         }
@@ -112,13 +97,11 @@ impl PeerOptions {
             form.config.w.get_or_insert(Whole(n.min(stored.w.into())));
         }
         let salt = Rng::stream(&form.ring, "tokens").next_u64();
-        let (mut config, partitioning) =
-            config::config_with(Profile::Production, &form.config, N_MAX, salt)?;
+        let (mut config, partitioning) = config::config(&form.config, N_MAX, salt)?;
         let kept_bytes_max = form.kept_mib_max.map_or(KEPT_BYTES_MAX, |max| (max.0 as usize) << 20);
         config.limits.graves_max = kept_bytes_max / KEPT_BYTES_PER_GRAVE;
-        let is_repair_blocking = form.config.is_repair_blocking();
-        let PeerForm { ring, secret, name, address, found, .. } = form;
-        let options = PeerOptions {
+        let PeerForm { ring, secret, name, address, found, zone, founder_zones, .. } = form;
+        Ok(PeerOptions {
             ring,
             secret,
             name,
@@ -127,12 +110,9 @@ impl PeerOptions {
             kept_bytes_max,
             config,
             partitioning,
-            is_repair_blocking,
-        };
-        // The form has checked both.
-        let zone = json.get("zone").and_then(|it| read(it).ok()).unwrap_or_default();
-        let founder_zones = json.get("founder_zones").and_then(|it| read(it).ok());
-        Ok((options, ZoneOptions { zone, founder_zones: founder_zones.unwrap_or_default() }))
+            zone: zone.unwrap_or_default(),
+            founder_zones: founder_zones.unwrap_or_default(),
+        })
     }
 }
 
@@ -148,24 +128,21 @@ fn default_to(modes: Modes, form: &mut ConfigForm) {
         QuorumRule::Strict => QuorumWord::Strict,
         QuorumRule::Primaries => QuorumWord::Primaries,
     });
-    form.read_repair.get_or_insert(match modes.read_repair {
-        ReadRepair::On => ReadRepairForm::On,
-        ReadRepair::Off => ReadRepairForm::Off,
-        ReadRepair::Blocking => ReadRepairForm::Blocking,
-    });
+    form.read_repair.get_or_insert(modes.read_repair);
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
     use crate::data::view::View;
+    use crate::protocol::config::Profile;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn parse(config: &str) -> Result<PeerOptions, String> {
         let json =
             format!(r#"{{ "ring": "demo", "secret": "…", "name": "A", "config": {config} }}"#);
-        PeerOptions::parse(&json).map_err(|refused| refused.to_string())
+        PeerOptions::parse(&json, None, Modes::default()).map_err(|refused| refused.to_string())
     }
 
     #[test]

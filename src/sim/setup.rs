@@ -24,8 +24,6 @@ pub struct Setup {
     pub title: String,
     pub seed: String,
     pub config: Rc<Config>,
-    /// See [`Node::set_blocking_read_repair`](crate::node::Node::set_blocking_read_repair).
-    pub is_repair_blocking: bool,
     /// Those that are there from the beginning, then those that join later, in the order in which
     /// they do.
     pub nodes: Vec<NodeSetup>,
@@ -52,7 +50,6 @@ impl Setup {
     pub fn parts_from(&self, other: &Setup) -> Instant {
         let is_alike = self.seed == other.seed
             && self.config == other.config
-            && self.is_repair_blocking == other.is_repair_blocking
             && self.nodes == other.nodes
             && self.partitioning == other.partitioning
             && self.numbering == other.numbering
@@ -114,10 +111,6 @@ impl Setup {
     /// What the members know in the beginning. Its token map depends on seed, nodes and
     /// partitioning (in production also on N), so another quorum or another script moves no key.
     pub fn view(&self) -> View {
-        self.first_view(false)
-    }
-
-    pub(crate) fn first_view(&self, balances_zones: bool) -> View {
         let member = |(node, setup): (NodeId, &NodeSetup)| Member {
             weight: thousandths(setup.weight),
             zone: setup.zone.as_str().into(),
@@ -134,7 +127,7 @@ impl Setup {
         };
         let members = self.founders().map(member).collect();
         let view = View::founded(self.partitioning, members, &owners, self.config.n);
-        self.config.planner(balances_zones).founded(view)
+        self.config.planner().founded(view)
     }
 
     /// A simulated node's address is empty, or lists its given tokens.

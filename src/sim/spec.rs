@@ -23,7 +23,6 @@ pub(crate) struct Spec {
     /// In the order of time. Steps with the same time keep the order of the JSON.
     pub script: Vec<Step>,
     pub load_shedding: bool,
-    pub balance_zones: bool,
     /// Caches [`Spec::to_setup`]. With a `OnceCell`, `Scenario` would not be `UnwindSafe`.
     setup: OnceLock<Rc<Setup>>,
 }
@@ -52,7 +51,7 @@ pub(crate) struct Addition {
 impl Spec {
     pub fn new(base: Setup, script: Vec<Step>) -> Spec {
         debug_assert!(base.script.is_empty());
-        Spec { base, script, load_shedding: false, balance_zones: false, setup: OnceLock::new() }
+        Spec { base, script, load_shedding: false, setup: OnceLock::new() }
     }
 
     pub fn name(&self, node: NodeId) -> &str {
@@ -63,17 +62,17 @@ impl Spec {
     pub fn with_script(&self, script: Vec<Step>) -> Rc<Spec> {
         let until = script.last().map_or(self.base.until, |last| last.at.max(self.base.until));
         let base = Setup { until, ..self.base.clone() };
-        let Spec { load_shedding, balance_zones, .. } = *self;
-        Rc::new(Spec { base, script, load_shedding, balance_zones, setup: OnceLock::new() })
+        let Spec { load_shedding, .. } = *self;
+        Rc::new(Spec { base, script, load_shedding, setup: OnceLock::new() })
     }
 
     /// Returns what the members know at the beginning of the run.
     pub fn first_view(&self) -> View {
-        self.base.first_view(self.balance_zones)
+        self.base.view()
     }
 
     pub fn planner(&self) -> Planner {
-        self.base.config.planner(self.balance_zones)
+        self.base.config.planner()
     }
 
     pub fn from_setup(setup: Rc<Setup>) -> Rc<Spec> {
@@ -97,11 +96,11 @@ impl Spec {
 
     pub fn first_addition(&self) -> Option<Addition> {
         // Every field is listed, so that a new setting cannot be forgotten.
-        let Spec { base: _, script, load_shedding, balance_zones, setup: _ } = self;
+        let Spec { base: _, script, load_shedding, setup: _ } = self;
         if *load_shedding {
             return Some(Addition { step: None, path: "config.load_shedding" });
         }
-        if *balance_zones {
+        if self.base.config.balance_zones {
             return Some(Addition { step: None, path: "config.balance_zones" });
         }
         script.iter().enumerate().find_map(|(index, step)| {
@@ -112,8 +111,8 @@ impl Spec {
     /// Returns the time up to which two runs are the same: zero if their rings differ.
     pub fn parts_from(&self, other: &Spec) -> Instant {
         // Every field is listed, so that a new setting cannot be forgotten.
-        let Spec { base, script, load_shedding, balance_zones, setup: _ } = self;
-        if *load_shedding != other.load_shedding || *balance_zones != other.balance_zones {
+        let Spec { base, script, load_shedding, setup: _ } = self;
+        if *load_shedding != other.load_shedding {
             return Instant::ZERO;
         }
         let same = script.iter().zip(&other.script).take_while(|(one, two)| one == two).count();

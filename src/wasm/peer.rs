@@ -26,7 +26,7 @@ use crate::data::view::View;
 use crate::host::{Founding, Host, Refused, Start, packed};
 use crate::inspect::peer::PeerView;
 use crate::protocol::message::{Op, Put};
-use crate::settings::peer::{PeerOptions, ZoneOptions};
+use crate::settings::peer::PeerOptions;
 use crate::wasm::clock;
 use crate::wasm::{said, to_js};
 use crate::wire::{self, Secret};
@@ -58,8 +58,7 @@ impl Peer {
         founders: Vec<String>,
     ) -> Result<Peer, JsError> {
         let (stored, modes) = (wire::journal::replication(journal), wire::journal::modes(journal));
-        let (options, ZoneOptions { zone, founder_zones }) =
-            PeerOptions::parse_with_modes(options, stored, modes).map_err(said)?;
+        let options = PeerOptions::parse(options, stored, modes).map_err(said)?;
         let start = Start {
             ring: options.ring,
             secret: Secret::from_hex(&options.secret).ok_or_else(|| {
@@ -74,11 +73,10 @@ impl Peer {
             kept_bytes_max: options.kept_bytes_max,
         };
         let seed = getrandom::u64().map_err(said)?;
-        let founders = zones::paired(founders, founder_zones);
-        let host = Host::open_with_founders(start, &zone, journal, clock::now(), seed, &founders);
-        let mut host = host.map_err(said)?;
-        host.set_blocking_read_repair(options.is_repair_blocking);
-        Ok(Peer { host, dialled: None })
+        let founders = zones::paired(founders, options.founder_zones);
+        let host =
+            Host::open_with_founders(start, &options.zone, journal, clock::now(), seed, &founders);
+        Ok(Peer { host: host.map_err(said)?, dialled: None })
     }
 
     /// This node's number.

@@ -50,7 +50,7 @@ impl Host {
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
     pub(crate) fn suspend_writes(&mut self, now: Now) -> bool {
         // Blocking read repair takes every response to a read for a durable copy.
-        let may_break_reads = self.is_repair_blocking && self.has_stored_records;
+        let may_break_reads = self.start.config.is_repair_blocking() && self.has_stored_records;
         if !self.start.config.safe_recovery || may_break_reads {
             return false;
         }

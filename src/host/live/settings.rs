@@ -7,25 +7,12 @@ use crate::data::view::View;
 use crate::host::commit::Leaving;
 use crate::protocol::config::N_MAX;
 use crate::protocol::message::{Admin, Input, Replication, Write};
-use crate::protocol::modes::{Modes, ReadRepair};
+use crate::protocol::modes::Modes;
 use crate::wire::{DecodeError, FORMAT_VERSION, Hello};
 
 impl Host {
-    /// See [`Node::set_blocking_read_repair`](crate::node::Node::set_blocking_read_repair).
-    pub fn set_blocking_read_repair(&mut self, is_blocking: bool) {
-        self.is_repair_blocking = is_blocking;
-        self.node.set_blocking_read_repair(is_blocking);
-    }
-
     pub(crate) fn modes(&self) -> Modes {
-        Modes::of(&self.start.config, self.is_repair_blocking)
-    }
-
-    /// Takes over the stored kind of read repair, which is the only mode that `Config` lacks.
-    pub(super) fn restore_read_repair(&mut self) {
-        let is_blocking =
-            self.keeping.modes().is_some_and(|modes| modes.read_repair == ReadRepair::Blocking);
-        self.set_blocking_read_repair(is_blocking && self.start.config.read_repair);
+        Modes::of(&self.start.config)
     }
 
     /// Brings the address in the view, and the settings in the journal, in line with this start.

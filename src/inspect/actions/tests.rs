@@ -4,7 +4,7 @@ use super::*;
 use crate::api::EventKind;
 use crate::base::id::NodeId;
 use crate::base::rng::Rng;
-use crate::protocol::profile::Profile;
+use crate::protocol::config::Profile;
 use crate::sim::actions::{RecentActions, describe};
 use crate::sim::machine::MachineState;
 use crate::sim::scenario::Scenario;

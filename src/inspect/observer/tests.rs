@@ -19,7 +19,7 @@ const D: usize = 3;
 
 fn open(name: &str, founders: &[&str], journal: &[u8]) -> Result<Host, String> {
     let json = format!(r#"{{ "ring": "demo", "secret": "", "name": "{name}" }}"#);
-    let options = PeerOptions::parse(&json).unwrap();
+    let options = PeerOptions::parse(&json, None, Default::default()).unwrap();
     let start = Start {
         ring: options.ring,
         secret: Secret::new([7; 16]),

@@ -16,13 +16,13 @@ struct SlowRead {
     replies: Vec<Option<bool>>,
 }
 
-fn coordinator(is_patient: bool) -> Bench {
-    Bench::with(A, Config { is_patient, safe_recovery: true, ..Config::default() })
+fn coordinator(profile: Profile) -> Bench {
+    Bench::with(A, Config { profile, safe_recovery: true, ..Config::default() })
 }
 
 impl SlowRead {
-    fn new(r: u32, is_patient: bool) -> SlowRead {
-        SlowRead::at(coordinator(is_patient), r)
+    fn new(r: u32, profile: Profile) -> SlowRead {
+        SlowRead::at(coordinator(profile), r)
     }
 
     fn at(mut bench: Bench, r: u32) -> SlowRead {
@@ -61,7 +61,7 @@ fn a_read_reports_a_missing_key_only_when_r_primary_replicas_lack_it() {
     let orders = (0..256u32).map(|n| [0, 2, 4, 6].map(|shift| NodeId(1 + (n >> shift) % 4)));
     for order in orders.filter(|order| [B, C, D, E].iter().all(|node| order.contains(node))) {
         for (r, holders) in (1..=3).flat_map(|r| (0..8u32).map(move |holders| (r, holders))) {
-            let mut read = SlowRead::new(r, true);
+            let mut read = SlowRead::new(r, Profile::Production);
             let (mut responses, mut lacking, mut is_found) = (1, 0, false);
             let mut expected = None;
             for node in order {
@@ -84,7 +84,7 @@ fn a_read_reports_a_missing_key_only_when_r_primary_replicas_lack_it() {
 #[test]
 fn a_read_fails_at_the_request_timeout_if_only_fallback_nodes_have_responded() {
     for r in 1..=3 {
-        let mut read = SlowRead::new(r, true);
+        let mut read = SlowRead::new(r, Profile::Production);
         read.respond(E, false);
         read.respond(E, false);
         read.wake_at(999);
@@ -97,7 +97,7 @@ fn a_read_fails_at_the_request_timeout_if_only_fallback_nodes_have_responded() {
 
 #[test]
 fn a_read_with_an_extended_deadline_waits_exactly_that_long() {
-    let mut bench = coordinator(true);
+    let mut bench = coordinator(Profile::Production);
     bench.node.extend_deadline(ORIGIN, Instant::ZERO + Span::from_ms(2_500));
     let mut read = SlowRead::at(bench, 2);
     [1_000, 2_000, 2_499].into_iter().for_each(|ms| read.wake_at(ms));
@@ -108,14 +108,14 @@ fn a_read_with_an_extended_deadline_waits_exactly_that_long() {
 
 #[test]
 fn a_version_on_a_fallback_node_is_returned_at_once() {
-    let mut read = SlowRead::new(2, true);
+    let mut read = SlowRead::new(2, Profile::Production);
     read.respond(E, true);
     assert_eq!(read.replies, [Some(true)]);
 }
 
 #[test]
 fn a_read_waits_neither_for_a_suspected_replica_nor_for_one_that_is_refilling() {
-    let mut bench = coordinator(true);
+    let mut bench = coordinator(Profile::Production);
     while !bench.node.is_suspected(D) {
         bench.node.detector.on_silence(D.0 as usize, Instant::ZERO);
     }
@@ -129,7 +129,7 @@ fn a_read_waits_neither_for_a_suspected_replica_nor_for_one_that_is_refilling() 
 
 #[test]
 fn a_simulated_node_counts_fallback_nodes_at_once_as_in_the_paper() {
-    let mut read = SlowRead::new(2, false);
+    let mut read = SlowRead::new(2, Profile::Paper);
     read.respond(E, false);
     assert_eq!(read.replies, [Some(false)]);
 }

@@ -14,9 +14,11 @@ struct Guarded {
 
 impl Guarded {
     fn new(versioning: Versioning) -> Guarded {
-        let mut bench = Bench::with(A, Config { versioning, ..Config::default() });
+        let mut bench = Bench::with(
+            A,
+            Config { versioning, read_repair: ReadRepair::Blocking, ..Config::default() },
+        );
         bench.put(0, &key_at(A));
-        bench.node.set_blocking_read_repair(true);
         bench.node.guard_late_return(WallTime(0));
         Guarded { bench, wall: WallTime(0), requests: 0 }
     }

@@ -135,8 +135,8 @@ fn a_node_that_refuses_by_an_older_view_receives_the_newer_one() {
 
 #[test]
 fn a_real_node_waits_longer_for_a_slow_replica_up_to_half_of_the_timeout() {
-    for (is_patient, ms) in [(true, 500), (false, 100)] {
-        let mut bench = Bench::with(A, Config { is_patient, ..Config::default() });
+    for (profile, ms) in [(Profile::Production, 500), (Profile::Paper, 100)] {
+        let mut bench = Bench::with(A, Config { profile, ..Config::default() });
         bench.put(1, &key_at(A));
         let request = bench.stores()[0].2;
         bench.pass(400);
@@ -161,8 +161,8 @@ fn only_a_response_ends_a_suspicion() {
 #[test]
 fn a_replica_flushes_before_it_responds_only_for_a_blocking_read_with_a_write_buffer() {
     for (is_blocking, write_buffer) in [(true, 9), (true, 0), (false, 9)] {
-        let mut bench = Bench::with(B, Config { write_buffer, ..Config::default() });
-        bench.node.set_blocking_read_repair(is_blocking);
+        let read_repair = if is_blocking { ReadRepair::Blocking } else { ReadRepair::On };
+        let mut bench = Bench::with(B, Config { write_buffer, read_repair, ..Config::default() });
         bench.receive(A, fetch(None));
         let flushes = bench.out.durability == Durability::Everything;
         assert_eq!(flushes, is_blocking && write_buffer > 0);
@@ -173,8 +173,7 @@ fn a_replica_flushes_before_it_responds_only_for_a_blocking_read_with_a_write_bu
 fn a_blocking_read_needs_more_than_r_replicas_only_if_the_quorums_overlap() {
     for (w, expected) in [(2, None), (3, Some(FailureReason::TooFewHealthy))] {
         let config = Config { quorum: QuorumRule::Strict, r: 1, w, ..Config::default() };
-        let mut bench = Bench::with(A, config);
-        bench.node.set_blocking_read_repair(true);
+        let mut bench = Bench::with(A, Config { read_repair: ReadRepair::Blocking, ..config });
         bench.pass(11_000);
         ask(&mut bench, Op::Get { key: key_at(A), r: None });
         assert_eq!((bench.out.replies.len(), failure(&bench.out.replies)), (1, expected));
@@ -206,7 +205,7 @@ fn a_refilling_node_answers_as_a_fallback_but_not_as_a_replica() {
 #[test]
 fn only_the_first_member_that_is_up_balances_an_uneven_ring() {
     for (node, ms, balances) in [(A, 2_000, true), (B, 2_000, false), (B, 13_000, true)] {
-        let mut bench = Bench::with(node, crate::protocol::profile::Profile::Production.config());
+        let mut bench = Bench::with(node, crate::protocol::config::Profile::Production.config());
         let mut entries = bench.node.view().membership().entries().clone();
         let other = entries.tokens.iter_mut().find(|token| token.owner == E).unwrap();
         *other = Token { version: other.version + 1, owner: D };

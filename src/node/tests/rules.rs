@@ -3,7 +3,7 @@
 use super::*;
 use crate::data::view::Token;
 use crate::protocol::flow::{Kind, StepId};
-use crate::protocol::profile::{Profile, SWITCHED_OFF};
+use crate::protocol::profile::SWITCHED_OFF;
 
 const E: NodeId = NodeId(4);
 

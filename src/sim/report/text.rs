@@ -8,7 +8,7 @@ use crate::base::id::NodeId;
 use crate::base::prose;
 use crate::base::time::Span;
 use crate::data::version::Version;
-use crate::protocol::profile::Profile;
+use crate::protocol::config::Profile;
 use crate::sim::op::{OpRecord, Outcome};
 use crate::sim::oracle::{Check, CheckClass};
 use crate::sim::scenario::Scenario;
@@ -101,7 +101,7 @@ fn head(out: &mut String, world: &World) {
         config.r,
         config.w,
         world.ring().partition_count(),
-        if Profile::of(config) == Profile::Production { " · production profile" } else { "" }
+        if config.profile == Profile::Production { " · production profile" } else { "" }
     );
     let (now, events) = (world.now().as_ms_f64(), world.events());
     line!(out, "digest {:016x} after {now} ms and {events} events", world.digest());

@@ -4,8 +4,7 @@
 use super::guide::GuideForm;
 pub use crate::settings::config_form::{
     ConfigForm, CoordinationWord, DetectionWord, NODES_MAX, NodeForm, NodesForm, PARTITIONS_MAX,
-    PartitioningForm, QuorumWord, ReadRepairForm, TOKENS_PER_NODE_MAX, VersioningWord,
-    WRITE_BUFFER_MAX,
+    PartitioningForm, QuorumWord, TOKENS_PER_NODE_MAX, VersioningWord, WRITE_BUFFER_MAX,
 };
 use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::form::{Form, list, object};

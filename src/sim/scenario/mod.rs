@@ -23,8 +23,6 @@ use crate::base::map::Map;
 use crate::base::rng::Rng;
 use crate::base::time::Instant;
 use crate::data::view::TOKENS_MAX;
-use crate::settings::config::{config_with, named_profile};
-pub use crate::settings::peer;
 use crate::settings::text;
 use crate::sim::command::Entry;
 use crate::sim::expect::Predicate;
@@ -332,14 +330,12 @@ fn build(form: ScenarioForm, json: Json) -> Result<Scenario, BadInput> {
     let seed = form.seed.as_ref().map_or(String::new(), |seed| seed.0.clone());
     let salt = Rng::stream(&seed, "tokens").next_u64();
     let numbering = tokens::numbering(&form.config, &nodes)?;
-    let profile = json.get("config").and_then(named_profile).unwrap_or_default();
-    let (config, partitioning) = config_with(profile, &form.config, nodes.len(), salt)?;
+    let (config, partitioning) = settings::config(&form.config, nodes.len(), salt)?;
     let n = config.n;
     let mut setup = Setup {
         title: form.title.as_ref().map_or(String::new(), |title| title.0.clone()),
         seed,
         config: Rc::new(config),
-        is_repair_blocking: form.config.is_repair_blocking(),
         nodes,
         partitioning: numbering.as_ref().map_or(partitioning, |given| given.scale.partitioning()),
         numbering,
@@ -352,8 +348,7 @@ fn build(form: ScenarioForm, json: Json) -> Result<Scenario, BadInput> {
         until: Instant::from_ms_f64(form.until_ms.0),
     };
     few_tokens(&setup)?;
-    let balance_zones = settings::is_on(&json, "balance_zones");
-    let view = setup.first_view(balance_zones);
+    let view = setup.view();
     let ring = view.ring();
     let founders = setup.founders().count();
     let short = ring.partitions().map(|p| ring.homes(p).len());
@@ -402,8 +397,7 @@ fn build(form: ScenarioForm, json: Json) -> Result<Scenario, BadInput> {
     script.sort_by_key(|(_, entry)| entry.at);
     let lines = script.iter().map(|(line, _)| *line).collect();
     let mut spec = Spec::new(setup, script.into_iter().map(|(_, step)| step).collect());
-    spec.load_shedding = settings::is_on(&json, "load_shedding");
-    spec.balance_zones = balance_zones;
+    spec.load_shedding = form.config.load_shedding.unwrap_or(false);
     let spec = Rc::new(spec);
     let given = entries.len();
     Ok(Scenario { spec, must_fit_setup: false, names, newcomers, ops, lines, json, given })

@@ -8,11 +8,12 @@ use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::Value;
 
 use super::format::{
-    FormatVersion, NODES_MAX, NodeForm, NodesForm, ReadRepairForm, SCRIPT_MAX, ScenarioForm, Script,
+    FormatVersion, NODES_MAX, NodeForm, NodesForm, SCRIPT_MAX, ScenarioForm, Script,
 };
 use super::guide::{Few, SPEED_MS, Section, Speed, Words};
 use super::labels;
 use crate::data::hash_space::GIVEN_TOKENS_MAX;
+use crate::protocol::config::ReadRepair;
 use crate::sim::grammar::positions::{HashSpaceForm, POSITION_MAX, PositionForm, TokensForm};
 use crate::sim::grammar::questions::{NewestForm, OpForm};
 use crate::sim::grammar::scalar::{
@@ -99,7 +100,7 @@ schema! {
     impl[] Metadata, "Metadata", |_| {
         json_schema!({ "type": "object", "additionalProperties": { "type": "string" } })
     };
-    impl[] ReadRepairForm, "ReadRepair", |_| json_schema!({ "enum": [true, false, "blocking"] });
+    impl[] ReadRepair, "ReadRepair", |_| json_schema!({ "enum": [true, false, "blocking"] });
     impl[] NodesForm, "Nodes", |generator| {
         let node = generator.subschema_for::<NodeForm>();
         json_schema!({

@@ -6,7 +6,6 @@ pub use crate::settings::config::config;
 use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::names::Names;
 use crate::sim::grammar::scalar::{Between, spans};
-use crate::sim::json::Json;
 use crate::sim::network::Network;
 use crate::sim::setup::{Beginning, Coordination, NodeSetup};
 use crate::sim::verbs::network::change_of;
@@ -66,11 +65,6 @@ pub fn service(form: &ConfigForm) -> Span {
 
 pub fn queue_max(form: &ConfigForm) -> usize {
     form.queue_max.map_or(QUEUE_MAX, |max| max.0 as usize)
-}
-
-/// Reads a flag that the released [`ConfigForm`] lacks from a valid scenario.
-pub(super) fn is_on(scenario: &Json, setting: &str) -> bool {
-    matches!(scenario.get("config").and_then(|it| it.get(setting)), Some(Json::Bool(true)))
 }
 
 pub fn coordination(form: &ConfigForm) -> Coordination {

@@ -45,7 +45,7 @@ fn histories(world: &World) -> impl Iterator<Item = (&Key, Vec<Request>)> {
 
 fn has_settings(world: &World) -> bool {
     let (setup, config) = (world.spec(), &world.spec().base.config);
-    setup.base.is_repair_blocking
+    setup.base.config.is_repair_blocking()
         && !config.quorum.counts_stand_ins()
         && config.r + config.w > config.n
         && !config.forward_puts

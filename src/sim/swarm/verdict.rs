@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use serde_json::Value;
 
-use crate::protocol::profile::Profile;
+use crate::protocol::config::Profile;
 use crate::sim::counters::Counters;
 use crate::sim::oracle::RULES;
 use crate::sim::scenario::Scenario;

@@ -76,7 +76,7 @@ impl World {
         let situation = Situation {
             is_read: record.kind == OpKind::Get,
             need: record.need as usize,
-            is_repair_blocking: self.setup.base.is_repair_blocking,
+            is_repair_blocking: self.setup.base.config.is_repair_blocking(),
             suspected: all().filter(|&node| view.is_suspected(node)).collect(),
             reachable: all().filter(|&node| !view.is_suspected(node)).collect(),
             down: all().collect(),
@@ -119,7 +119,8 @@ impl World {
         // A node may wait for the flush that is under way, and then for its own.
         let hop =
             network.latency.1.0 + network.between_zones.0 + 2 * self.setup.base.disk_latency.1.0;
-        let round_trips = path.len() + usize::from(*is_read && self.setup.base.is_repair_blocking);
+        let round_trips =
+            path.len() + usize::from(*is_read && self.setup.base.config.is_repair_blocking());
         let transit = Span(hop * (2 * round_trips as u64 + 1));
         let is_stable =
             agrees(coordinator) && self.fallbacks(coordinator, key) == situation.fallbacks;

@@ -11,7 +11,7 @@ use dynamo_playground::base::time::{Instant, Now, Span, WallTime};
 use dynamo_playground::data::version::{Clock, Content};
 use dynamo_playground::host::{Append, Founding, Host, Start};
 use dynamo_playground::protocol::message::{Op, Put, Reply};
-use dynamo_playground::sim::scenario::peer::PeerOptions;
+use dynamo_playground::settings::peer::PeerOptions;
 use dynamo_playground::wire::{self, Secret};
 
 pub const SECRET: &str = "00112233445566778899aabbccddeeff";
@@ -46,7 +46,8 @@ pub fn start_with(ring: &str, name: &str, founding: Founding, config: &str) -> S
     let options = format!(
         r#"{{ "ring": "{ring}", "secret": "{SECRET}", "name": "{name}", "config": {config} }}"#
     );
-    let options = PeerOptions::parse(&options).expect("the options are good");
+    let options =
+        PeerOptions::parse(&options, None, Default::default()).expect("the options are good");
     Start {
         ring: options.ring,
         secret: Secret::from_hex(&options.secret).expect("32 hex digits"),

@@ -89,7 +89,7 @@ fn no_run_breaks_what_it_promises() {
 fn no_run_of_the_production_profile_breaks_what_it_promises() {
     spread(0..40, |seed| {
         let (verdict, world) = tried_in(Profile::Production, seed, u64::MAX, false);
-        assert_eq!(Profile::of(world.config()), Profile::Production);
+        assert_eq!(world.config().profile, Profile::Production);
         assert_eq!(verdict.broken, None, "seed {seed}");
     });
 }

@@ -16,7 +16,6 @@ const NOW: Now = Now { monotonic: Instant(1), wall: WallTime(1) };
 fn start(name: &str, Replication { n, r, w }: Replication, modes: Modes) -> Start {
     let [n, r, w] = [n, r, w].map(usize::from);
     let Modes { versioning, quorum, read_repair } = modes;
-    let read_repair = read_repair != ReadRepair::Off;
     Start {
         ring: "demo".into(),
         secret: Secret::new([7; 16]),
@@ -31,15 +30,14 @@ fn start(name: &str, Replication { n, r, w }: Replication, modes: Modes) -> Star
 
 const USUAL: Replication = Replication { n: 3, r: 2, w: 2 };
 
-fn open(start: Start, modes: Modes, journal: &[u8]) -> Host {
+fn open(start: Start, journal: &[u8]) -> Host {
     let mut host = Host::open(start, journal, NOW, 1).expect("the settings are valid");
-    host.set_blocking_read_repair(modes.read_repair == ReadRepair::Blocking);
     host.give(NOW, Input::Wakeup);
     host
 }
 
 fn founder(name: &str, replication: Replication, modes: Modes) -> Host {
-    open(start(name, replication, modes), modes, &[])
+    open(start(name, replication, modes), &[])
 }
 
 fn appended(host: &mut Host) -> Vec<u8> {
@@ -71,7 +69,7 @@ fn a_return_to_the_defaults_is_stored_too() {
     let strict = Modes { quorum: QuorumRule::Strict, ..Modes::default() };
     let mut bytes = appended(&mut founder("A", USUAL, strict));
     let usual = Modes::default();
-    bytes.extend(appended(&mut open(start("A", USUAL, usual), usual, &bytes)));
+    bytes.extend(appended(&mut open(start("A", USUAL, usual), &bytes)));
     assert_eq!(journal::modes(&bytes), usual);
 }
 
@@ -102,6 +100,6 @@ fn a_refusal_gives_both_values() {
          versioning is dotted on A, but last-write-wins on N"
     );
     let partitioning = Partitioning::Equal { partitions: 64 };
-    let other = open(Start { partitioning, ..start("N", USUAL, modes) }, modes, &[]);
+    let other = open(Start { partitioning, ..start("N", USUAL, modes) }, &[]);
     assert_eq!(host.disagreement(&other.hello()), "the partitioning differs between A and N");
 }

@@ -13,7 +13,7 @@ mod settings;
 use serde_json::{Value, json};
 
 use crate::base::rng::Rng;
-use crate::protocol::profile::Profile;
+use crate::protocol::config::Profile;
 use crate::sim::scenario::Scenario;
 use faults::{CLASSES, DRAWN_ONE_IN};
 use reconnections::add_reconnections;

@@ -8,6 +8,7 @@ use crate::base::id::NodeId;
 use crate::base::rng::Probability;
 use crate::base::time::Instant;
 use crate::data::store::HintStore;
+use crate::protocol::config::ReadRepair;
 use crate::protocol::profile::Rule;
 use crate::sim::disk::Health;
 use crate::sim::network::Cut;
@@ -161,7 +162,7 @@ impl World {
 
     /// Returns whether read repair is enabled, and a running workload reads the key.
     fn is_repaired_by_reads(&self, key: &Key, at: Instant) -> bool {
-        self.setup.base.config.read_repair
+        self.setup.base.config.read_repair != ReadRepair::Off
             && self.loads.all.iter().enumerate().any(|(index, load)| {
                 let reads = load.plan.is_cart || load.plan.reads != Probability::NEVER;
                 reads && !load.is_over(at) && !self.is_stopped(index) && load.keys.contains(key)
