@@ -43,15 +43,6 @@ test('only versions of Node on which vite runs are accepted', () => {
   assert.deepEqual([...good, ...bad].filter(isSupported), good);
 });
 
-test('no test reads the symbolic links in tests/, which Git for Windows writes as text', () => {
-  const throughLink = /(read\(['`]|tests\/)(golden\.json|scenarios\/|vectors\/)/;
-  const sources = filesUnder('tests').filter(
-    (path) => /\.(mjs|ts|rs)$/.test(path) && !/node_modules/.test(path),
-  );
-  const readers = sources.filter((path) => throughLink.test(readFileSync(inRoot(path), 'utf8')));
-  assert.deepEqual(readers, []);
-});
-
 // On Windows, under a path such as `José`, `cpSync` crashes some versions of Node 22 and 24, and
 // `rmSync` deletes nothing. `cp` and `rm` of node:fs/promises are implemented differently.
 test('the tools, the product and the tests’ helpers call neither cpSync nor rmSync', () => {

@@ -1,7 +1,6 @@
 /** The HTML around a page of the manual. */
 
 import { THEME_NAMES } from '../src/ui/theme-setting.ts';
-import { MOVED_SECTIONS } from './moved.ts';
 
 export const ARTICLE = 'how-dynamo-works.html';
 
@@ -27,8 +26,6 @@ const THEME_BUTTONS = Object.entries(THEME_NAMES).map(
 const THEME_MENU = `<details class="theme-menu"><summary aria-label="Theme" title="Theme"></summary>\
 <div tabindex="-1">${THEME_BUTTONS.join('')}</div></details>`;
 const ICON = '../icon.svg';
-// A file, because the site's Content-Security-Policy forbids inline scripts.
-const REDIRECT = '<script defer src="redirect.js"></script>';
 
 /** The table of contents: the headings and table rows of the index, docs/README.md. */
 export function contentsOf(index: string): Chapter[] {
@@ -50,29 +47,12 @@ export function manualLayout(page: PageData, contents: readonly Chapter[]): stri
     const items = pages.map((one) => `<li>${link(one.href, one.title, page)}</li>`);
     return `<p>${escaped(title)}</p><ul>${items.join('')}</ul>`;
   });
-  const moved = movedSections(page.permalink);
   const body = `<div class="manual">
-<main id="main-text">${moved}${scrollable(page.content)}</main>
+<main id="main-text">${scrollable(page.content)}</main>
 <nav id="all-pages" class="contents" aria-label="Pages of the manual">${chapters.join('')}</nav>
 </div>`;
   const toContents = '<a class="to-contents" href="#all-pages">Contents</a>';
-  return document(page, REDIRECT, body, toContents);
-}
-
-/** The page at the address `name` of a removed page, whose text is now at `target`. */
-export function redirectLayout(name: string, target: string): string {
-  const page = { title: 'This page has moved', permalink: name, content: '' };
-  const body = `<div class="manual"><main id="main-text"><h1>${page.title}</h1>
-${movedSections(name)}<p><a id="new-page" href="${target}">Open the new page</a></p></main></div>`;
-  return document(page, `<meta name="robots" content="noindex">\n${REDIRECT}`, body);
-}
-
-/** A link under each old anchor. redirect.ts follows it; without JavaScript, it is displayed. */
-function movedSections(name: string): string {
-  const links = Object.entries(MOVED_SECTIONS[name] ?? {}).map(
-    ([id, target]) => `<a class="moved" id="${id}" href="${target}">This section has moved</a>`,
-  );
-  return links.join('');
+  return document(page, '', body, toContents);
 }
 
 /** The search's own page. `search.ts` fills its list. */

@@ -1,15 +1,12 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { runInNewContext } from 'node:vm';
 import { expect, onTestFinished, test, vi } from 'vitest';
-import released from '../../tests/fixtures/released/manual-addresses.json' with { type: 'json' };
 import catalogue from '../content/catalogue.json' with { type: 'json' };
 import glossary from '../content/glossary.json' with { type: 'json' };
 import { repository } from '../publish.ts';
 import { withTerms } from './glossary.ts';
 import { searchLayout } from './layouts.ts';
 import { renderManual } from './manual.ts';
-import { MOVED_PAGES, MOVED_SECTIONS } from './moved.ts';
 import { publishedAs, ROOT, readText, relink } from './sources.ts';
 
 const files = await renderManual();
@@ -21,7 +18,7 @@ const PAGES = readdirSync(join(ROOT, 'docs'), { recursive: true, encoding: 'utf8
 
 test('every page of docs/ is published at an address of its own', () => {
   expect(PAGES.filter((page) => !files.has(publishedAs(page)))).toEqual([]);
-  const addresses = [...PAGES.map(publishedAs), ...Object.keys(MOVED_PAGES)];
+  const addresses = PAGES.map(publishedAs);
   expect(addresses).toEqual([...new Set(addresses)]);
 });
 
@@ -87,8 +84,6 @@ test('each lesson names a function, and the site shows the file that has it', ()
 
 test('the manual opens on its index', () => {
   expect(textOf('index.html')).toContain('<h1 id="manual">');
-  expect(open('contents.html')).toBe('index.html');
-  expect(open('index.html#limits')).toBe('readme.html#limits');
 });
 
 test('no link of the site leads to the address of npm start', () => {
@@ -120,62 +115,9 @@ test('links are rewritten, and code that looks like a link is not', () => {
   });
 });
 
-/** Runs redirect.js on the page at `address`, if it loads it, and returns the resulting address. */
-function open(address: string): string {
-  const base = 'https://host.example/path/manual/';
-  const [page = ''] = address.split('#');
-  if (!textOf(page).includes(' src="redirect.js"></script>')) return address;
-  const links = (pattern: RegExp) =>
-    [...textOf(page).matchAll(pattern)].map(([, id, href]) => ({ id, href: base + href }));
-  const selected: Record<string, unknown[]> = {
-    'a.moved': links(/<a class="moved" id="(.+?)" href="(.+?)"/g),
-    'a#new-page': links(/<a id="(new-page)" href="(.+?)"/g),
-  };
-  let result = base + address;
-  runInNewContext(textOf('redirect.js'), {
-    URL,
-    addEventListener() {},
-    document: {
-      getElementById: (id: string) => textOf(page).includes(` id="${id}"`),
-      querySelector: (selector: string) => selected[selector]?.[0],
-      querySelectorAll: (selector: string) => selected[selector],
-    },
-    location: {
-      hash: new URL(result).hash,
-      replace(url: URL | string) {
-        result = new URL(url, result).href;
-      },
-    },
-  });
-  return result.replace(base, '');
-}
-
-test('every address that a release published still leads to a heading', () => {
-  const dead: string[] = [];
-  for (const [name, anchors] of Object.entries(released)) {
-    if (!files.has(name)) dead.push(name);
-    for (const anchor of anchors.split(' ').filter(Boolean)) {
-      const [page = '', id] = open(open(`${name}#${anchor}`)).split('#');
-      if (!RegExp(`<h[1-3] id="${id}"`).test(textOf(page))) dead.push(`${name}#${anchor}`);
-    }
-    // The Content-Security-Policy allows no inline script or style.
-    expect(textOf(name)).not.toMatch(/<script(?![^>]* src=)|<style|<[^>]* (on\w+|style)=/);
-  }
-  expect(dead).toEqual([]);
-});
-
-test('the address of a released search hit leads to its section if the passage is gone', () => {
-  expect(open('capacity.html#load-shedding.2')).toBe('deviations.html#d37-load-shedding');
-  expect(open('capacity.html#adding-nodes.3')).toBe('explore.html#adding-nodes');
-  expect(open('dependencies.html#npm.2')).toBe('dependencies.html#npm');
-  expect(open('classes.html#votes.2')).toBe('classes.html#votes.2');
-});
-
-test('no redirect hides a section that exists', () => {
-  const hidden = Object.entries(MOVED_SECTIONS).flatMap(([page, sections]) =>
-    Object.keys(sections).filter((id) => RegExp(`<h\\d id="${id}"`).test(textOf(page))),
-  );
-  expect(hidden).toEqual([]);
+test('no page has an inline script or style, which the Content-Security-Policy forbids', () => {
+  const inline = /<script(?![^>]* src=)|<style|<[^>]* (on\w+|style)=/;
+  expect(PAGES.map(publishedAs).filter((name) => inline.test(textOf(name)))).toEqual([]);
 });
 
 test('the search covers every users’ page, and no contributors’ page', () => {
@@ -184,15 +126,4 @@ test('the search covers every users’ page, and no contributors’ page', () =>
   expect(all.filter(isSearched)).toEqual(
     all.filter((page) => !/contributing|docs\/README/i.test(page)),
   );
-});
-
-test('a removed page redirects to its section, and keeps a fragment', () => {
-  expect(open('swarm.html')).toBe('writing-tests.html#swarm-testing');
-  expect(open('fuzzing.html#paranoid-mode')).toBe('writing-tests.html#paranoid-mode');
-});
-
-test('a page that lost a section redirects only that section', () => {
-  for (const address of ['classes.html', 'classes.html#votes', 'index.html#manual']) {
-    expect(open(address)).toBe(address);
-  }
 });

@@ -12,11 +12,9 @@ import {
   contentsOf,
   manualLayout,
   type PageData,
-  redirectLayout,
   SEARCH,
   searchLayout,
 } from './layouts.ts';
-import { MOVED_PAGES } from './moved.ts';
 import { coursePassages, withPassages } from './passages.ts';
 import {
   anchorOf,
@@ -33,7 +31,7 @@ const STYLES = {
   'manual.css': ['www/site/manual.css', 'www/src/ui/theme-menu.css'],
   'article.css': ['www/src/ui/tints.css', 'www/site/article.css'],
 };
-const SCRIPTS = ['article', 'redirect', 'search', 'theme'];
+const SCRIPTS = ['article', 'search', 'theme'];
 /** The users' pages. The index and the changelog only repeat their topics. */
 const SEARCHED = /^(README|docs\/(getting-started|guides|reference|design)\/.+)\.md$/;
 const EXAMPLES = 'www/content/scenarios';
@@ -65,9 +63,6 @@ export async function renderManual(engineTag = ''): Promise<Map<string, string |
     passages.push(...(page?.passages ?? []));
   }
   files.set(PASSAGES_FILE, JSON.stringify(passages)).set(SEARCH, searchLayout());
-  for (const [name, target] of Object.entries(MOVED_PAGES)) {
-    files.set(name, redirectLayout(name, target));
-  }
   for (const [name, paths] of Object.entries(STYLES)) files.set(name, paths.map(readText).join(''));
   for (const name of SCRIPTS) files.set(`${name}.js`, await bundle(name));
   return files;

@@ -17,9 +17,3 @@ test('a recap links to the source file of its lesson', async ({ page }) => {
   const [source] = await Promise.all([page.context().waitForEvent('page'), link.click()]);
   await expect(source.locator('pre')).toContainText('fn hand_over(');
 });
-
-test('a merged page of the manual redirects, and keeps the anchor', async ({ page }) => {
-  await page.goto('/manual/swarm.html#saboteurs-and-mutants');
-  await expect(page).toHaveURL(/writing-tests\.html#saboteurs-and-mutants$/);
-  await expect(page.locator('#saboteurs-and-mutants')).toBeInViewport();
-});
