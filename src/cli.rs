@@ -206,7 +206,7 @@ fn play(scenario: &Scenario, is_paranoid: bool) -> (World, Verdict) {
     const SLICE: u64 = 20_000;
     let until = scenario.until();
     let progress = Progress::new(until.0);
-    let mut world = World::from_scenario_without_log(scenario);
+    let mut world = World::without_log(scenario.setup());
     if is_paranoid {
         world = world.paranoid();
     }

@@ -30,9 +30,9 @@ pub fn incidents(timeline: &Timeline, until: Instant) -> Vec<Incident> {
 }
 
 fn all_actions(timeline: &Timeline, until: Instant) -> Vec<RunAction> {
-    let (scenario, spec) = (timeline.scenario(), timeline.scenario().spec());
-    let steps = spec.script.partition_point(|step| step.at <= until);
-    timeline.world().actions_of(&spec, steps, &|step| !scenario.is_given(step))
+    let (scenario, setup) = (timeline.scenario(), timeline.scenario().setup());
+    let steps = setup.script.partition_point(|step| step.at <= until);
+    timeline.world().actions_of(&setup, steps, &|step| !scenario.is_given(step))
 }
 
 #[cfg(all(test, not(target_arch = "wasm32")))]

@@ -100,8 +100,8 @@ mod tests {
             r#"{{ "version": 1, "config": {{ "nodes": {nodes}, "suspect_after_ms": 2000 }},
                  "script": [{script}], "until_ms": 60000 }}"#
         );
-        let scenario = Scenario::parse(&text).expect("the scenario is good");
-        let mut world = World::new(scenario.setup());
+        let scenario = Scenario::from_json(&text).expect("the scenario is good");
+        let mut world = World::from_scenario(&scenario);
         world.run_to(Instant::ZERO + Span::from_ms(ms), u64::MAX);
         list(&world)
     }
@@ -142,7 +142,7 @@ mod tests {
                 { "at_ms": 20000, "join": { "name": "H", "via": "A" } },
                 { "at_ms": 26000, "leave": { "node": "B" } }
             ] }"#;
-        let scenario = Scenario::parse(text).unwrap_or_else(|why| panic!("{why}"));
+        let scenario = Scenario::from_json(text).unwrap_or_else(|why| panic!("{why}"));
         let mut timeline = Timeline::new(scenario);
         let mut most = 0;
         for at_ms in (500..40_000).step_by(500) {
@@ -167,7 +167,8 @@ mod tests {
     fn the_silence_of_the_dead_grows_and_that_of_the_living_stays_short() {
         let text = r#"{ "version": 1, "config": { "nodes": 3 }, "until_ms": 60000,
             "script": [{ "at_ms": 10000, "crash": { "node": "C" } }] }"#;
-        let mut world = World::new(Scenario::parse(text).expect("the scenario is good").setup());
+        let mut world =
+            World::from_scenario(&Scenario::from_json(text).expect("the scenario is good"));
         world.run_to(Instant::ZERO + Span::from_ms(20_000), u64::MAX);
         let told = serde_json::to_value(ages(&world)).expect("plain values");
         let of = |row: usize, about: usize| told[row][about].as_f64();

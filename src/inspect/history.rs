@@ -202,7 +202,7 @@ mod tests {
             "config": { "nodes": 4, "r": 1, "w": 1, "versioning": "last-write-wins" },
             "script": [ { "at_ms": 10, "workload": { "clients": 3, "keys": 1, "for_ms": 600 } },
                 { "at_ms": 50, "expect": { "linearizable": { "key": "key-0" } } } ] }"#;
-        Timeline::new(Scenario::parse(text).unwrap())
+        Timeline::new(Scenario::from_json(text).unwrap())
     }
 
     fn at(timeline: &mut Timeline, ms: f64, focus: Option<usize>) -> Value {

@@ -32,7 +32,7 @@ pub fn lineage(world: &World, name: &str) -> api::Lineage {
     let earlier = made.len().saturating_sub(SHOWN);
     let made = &made[earlier..];
     let one = |(at, (op, version)): (usize, &Made<'_>)| {
-        let via = op.via.map(|node| world.spec().name(node));
+        let via = op.via.map(|node| world.setup().name(node));
         api::LineageEntry {
             op: op.name.clone(),
             at_ms: op.started.as_ms_f64(),
@@ -84,7 +84,7 @@ fn covers(
     new: usize,
     old: usize,
 ) -> bool {
-    let versioning = world.spec().base.config.versioning;
+    let versioning = world.setup().config.versioning;
     let ((op, version), (_, other)) = (made[new], made[old]);
     if versioning != Versioning::RecordClock {
         return versioning.compare(version, other) == Causality::After;
@@ -125,8 +125,8 @@ mod tests {
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
     fn lineage_of(text: &str) -> Value {
-        let scenario = Scenario::parse(text).expect("the scenario is good");
-        let mut world = World::new(scenario.setup());
+        let scenario = Scenario::from_json(text).expect("the scenario is good");
+        let mut world = World::from_scenario(&scenario);
         world.run_to(scenario.setup().until, u64::MAX);
         serde_json::to_value(lineage(&world, "cart:ann")).expect("it is JSON")
     }

@@ -71,7 +71,7 @@ mod tests {
                     {{ "at_ms": 101, "put": {{ "key": "k", "value": "w", "via": "A" }} }}
                     {line}] }}"#
         );
-        let mut world = World::new(Scenario::parse(&text).expect("a good scenario").setup());
+        let mut world = World::from_scenario(&Scenario::from_json(&text).expect("a good scenario"));
         world.run_to(Instant::from_ms_f64(103.0), u64::MAX);
         world
     }

@@ -19,7 +19,7 @@ pub fn placement(timeline: &Timeline) -> Option<api::PlacementComparison> {
     let world = timeline.world();
     let members: Vec<NodeId> = world.truth().joined().map(|member| member.node).collect();
     let via = members.iter().find(|&&node| world.view(node).is_some())?;
-    let join = vec![("name", "newcomer".into()), ("via", world.spec().name(*via).into())];
+    let join = vec![("name", "newcomer".into()), ("via", world.setup().name(*via).into())];
     let command = serde_json::to_string(&object(vec![("join", object(join))])).ok()?;
     let after = planned_view(&timeline.after_change(&command).ok()?);
     let newcomer = after.joined().map(|member| member.node).find(|node| !members.contains(node))?;
@@ -80,7 +80,8 @@ mod tests {
     fn measured(partitioning: Value, script: Vec<Value>) -> Option<api::PlacementComparison> {
         let config = json!({ "nodes": 4, "partitioning": partitioning });
         let text = json!({ "version": 1, "config": config, "script": script, "until_ms": 9000 });
-        let mut timeline = Timeline::new(Scenario::parse(&text.to_string()).expect("it is valid"));
+        let mut timeline =
+            Timeline::new(Scenario::from_json(&text.to_string()).expect("it is valid"));
         timeline.advance(Instant::ZERO + Span::from_ms(1000), u64::MAX);
         placement(&timeline)
     }

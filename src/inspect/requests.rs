@@ -61,7 +61,7 @@ fn describe(world: &World, record: &OpRecord, age: f64) -> Option<SampledRequest
     }
     // A request that is refused in front of a machine's queue has needed no replica.
     let is_refused_entry =
-        world.spec().base.service > Span::ZERO && record.finished == Some(record.started);
+        world.setup().service > Span::ZERO && record.finished == Some(record.started);
     if outcome == RequestOutcome::Failed && !is_refused_entry {
         let all = world.ring().homes(world.ring().partition_of(record.key.position()));
         unreached = all.iter().map(|replica| replica.0).collect();
@@ -84,7 +84,8 @@ mod tests {
             { "at_ms": 0, "shop": { "carts": 40, "requests_per_second": 30 } },
             { "at_ms": 3000, "cut": { "from": ["A", "B", "C", "D"], "to": ["E", "F", "G", "H"] } }
         ] }"#;
-        let mut world = World::new(Scenario::parse(text).expect("the scenario is valid").setup());
+        let mut world =
+            World::from_scenario(&Scenario::from_json(text).expect("the scenario is valid"));
         let at = |ms| Instant::ZERO + Span::from_ms(ms);
         let (mut stale, mut hinted) = (0, 0);
         for ms in (9_000..18_000).step_by(170) {

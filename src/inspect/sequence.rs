@@ -130,7 +130,7 @@ mod tests {
                     "network": {{ "latency_ms": [5, 5] }} }},
                 "script": [{script}] }}"#
         );
-        let mut world = World::new(Scenario::parse(&text).expect("a good scenario").setup());
+        let mut world = World::from_scenario(&Scenario::from_json(&text).expect("a good scenario"));
         world.run_to(Instant::from_ms_f64(ms), u64::MAX);
         Json::of(&sequence(&world, name))
     }

@@ -4,12 +4,11 @@ use super::views::quorum;
 use crate::api::actions::RunSettings;
 use crate::data::version::Versioning;
 use crate::protocol::config::{FailureDetection, Profile};
-use crate::sim::setup::Coordination;
-use crate::sim::spec::Spec;
+use crate::sim::setup::{Coordination, Setup};
 
-pub(crate) fn settings(spec: &Spec) -> RunSettings {
-    let config = &spec.base.config;
-    let (coordination, client_poll_ms) = match spec.base.coordination {
+pub(crate) fn settings(setup: &Setup) -> RunSettings {
+    let config = &setup.config;
+    let (coordination, client_poll_ms) = match setup.coordination {
         Coordination::Server => ("server", None),
         Coordination::Client { poll } => ("client", Some(poll.as_ms_f64())),
     };
@@ -53,9 +52,9 @@ pub(crate) fn settings(spec: &Spec) -> RunSettings {
         durable_replica: config.durable_replica,
         admission_control: config.admission_control,
         admission_p99_ms: config.admission_p99.as_ms_f64(),
-        service_ms: spec.base.service.as_ms_f64(),
-        queue_max: spec.base.queue_max,
-        load_shedding: spec.load_shedding,
+        service_ms: setup.service.as_ms_f64(),
+        queue_max: setup.queue_max,
+        load_shedding: setup.load_shedding,
         balance_zones: config.balance_zones,
     }
 }
@@ -68,21 +67,21 @@ mod tests {
     use crate::sim::scenario::Scenario;
     use crate::sim::swarm::draw;
 
-    fn spec_with(config: &Value) -> std::rc::Rc<Spec> {
+    fn setup_with(config: &Value) -> std::rc::Rc<Setup> {
         let text = json!({ "version": 1, "until_ms": 1, "config": config }).to_string();
-        Scenario::from_json(&text).unwrap().spec()
+        Scenario::from_json(&text).unwrap().setup()
     }
 
     #[test]
     fn resolved_settings_describe_the_same_ring_when_they_are_read_again() {
         for (seed, profile) in (0..200).zip([Profile::Paper, Profile::Production].iter().cycle()) {
             let drawn: Value = serde_json::from_str(&draw::json(*profile, seed)).unwrap();
-            let spec = spec_with(&drawn["config"]);
-            let mut resolved = json!(settings(&spec));
+            let setup = setup_with(&drawn["config"]);
+            let mut resolved = json!(settings(&setup));
             for name in ["nodes", "partitioning", "hash_space", "network", "disk_latency_ms"] {
                 resolved[name] = drawn["config"][name].clone();
             }
-            assert_eq!(spec.parts_from(&spec_with(&resolved)).0, u64::MAX, "seed {seed}");
+            assert_eq!(setup.parts_from(&setup_with(&resolved)).0, u64::MAX, "seed {seed}");
         }
     }
 
@@ -90,7 +89,7 @@ mod tests {
     #[test]
     fn the_defaults_that_are_generated_with_the_schema_are_current() {
         let path = concat!(env!("CARGO_MANIFEST_DIR"), "/www/shared/generated/defaults.json");
-        let of = |profile| settings(&spec_with(&json!({ "profile": profile })));
+        let of = |profile| settings(&setup_with(&json!({ "profile": profile })));
         let text =
             format!("{:#}\n", json!({ "paper": of("paper"), "production": of("production") }));
         if std::env::var_os("UPDATE_SCHEMA").is_some() {

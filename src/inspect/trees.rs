@@ -170,7 +170,8 @@ mod tests {
     /// A hundred carts in three partitions; one of them changes while C is dead.
     fn world(ms: u64) -> World {
         let text = include_str!("../../www/content/scenarios/merkle-descent.json");
-        let mut world = World::new(Scenario::parse(text).expect("the scenario is good").setup());
+        let mut world =
+            World::from_scenario(&Scenario::from_json(text).expect("the scenario is good"));
         world.run_to(Instant::ZERO + Span::from_ms(ms), u64::MAX);
         world
     }

@@ -27,13 +27,13 @@ use crate::sim::world::World;
 const RECENT_OPS: usize = 50;
 
 pub fn ring(world: &World, until_ms: f64, scenario_end_ms: f64) -> api::Ring {
-    let (setup, ring) = (world.spec(), world.ring());
+    let (setup, ring) = (world.setup(), world.ring());
     let member = |(index, node): (u32, &NodeSetup)| api::RingNode {
         name: node.name.clone(),
         index,
         zone: node.zone.clone(),
         weight: node.weight,
-        tokens: setup.base.numbering.as_ref().map(|given| {
+        tokens: setup.numbering.as_ref().map(|given| {
             let position = |&token: &u32| (given.low + i64::from(token)) as f64;
             given.tokens[index as usize].iter().map(position).collect()
         }),
@@ -41,14 +41,14 @@ pub fn ring(world: &World, until_ms: f64, scenario_end_ms: f64) -> api::Ring {
         id: None,
     };
     api::Ring {
-        title: setup.base.title.clone(),
-        seed: setup.base.seed.clone(),
-        n: setup.base.config.n,
-        r: setup.base.config.r,
-        w: setup.base.config.w,
-        quorum: quorum(setup.base.config.quorum),
-        strategy: Some(setup.base.partitioning.strategy()),
-        hash_space: setup.base.numbering.as_ref().map(|given| api::HashSpace {
+        title: setup.title.clone(),
+        seed: setup.seed.clone(),
+        n: setup.config.n,
+        r: setup.config.r,
+        w: setup.config.w,
+        quorum: quorum(setup.config.quorum),
+        strategy: Some(setup.partitioning.strategy()),
+        hash_space: setup.numbering.as_ref().map(|given| api::HashSpace {
             low: given.low as f64,
             high: given.high() as f64,
             start: Position(u128::from(given.scale.position(0)) << 64).turn(),
@@ -57,7 +57,7 @@ pub fn ring(world: &World, until_ms: f64, scenario_end_ms: f64) -> api::Ring {
         ends: ends(ring),
         owners: ring.partitions().map(|one| ring.owner(one).map(|node| node.0)).collect(),
         homes_min: None,
-        nodes: (0..).zip(&setup.base.nodes[..world.node_count()]).map(member).collect(),
+        nodes: (0..).zip(&setup.nodes[..world.node_count()]).map(member).collect(),
         changes: Some(changes(world)),
         cuts: world.cuts().iter().map(Into::into).collect(),
         clogs: Some(world.clogs().map(Into::into).collect()),
@@ -126,7 +126,7 @@ pub(super) fn merged<'r>(mut records: impl Iterator<Item = &'r Siblings>) -> Vec
 
 /// Returns the recent writes of a key that `alive` supersedes, in groups of concurrent writes.
 fn superseded(world: &World, key: &Key, alive: &[Version]) -> Vec<Vec<String>> {
-    let versioning = world.spec().base.config.versioning;
+    let versioning = world.setup().config.versioning;
     // Siblings share one clock there, so it does not identify a write.
     if versioning == Versioning::RecordClock {
         return Vec::new();
@@ -170,7 +170,7 @@ fn walk(
     let by_belief = |node: NodeId| {
         let coordinator = world.ops().iter().rev().find(|op| op.key == *key)?.coordinator?;
         let view = world.view(coordinator)?;
-        let has_stand_ins = world.spec().base.config.quorum.puts_to_stand_ins();
+        let has_stand_ins = world.setup().config.quorum.puts_to_stand_ins();
         let is_suspected = |other| view.is_suspected(other);
         let replicas = first_healthy(world.ring(), partition, has_stand_ins, is_suspected);
         Some(replicas.iter().any(|replica| replica.node == node))
@@ -227,7 +227,7 @@ pub fn holders<'w>(world: &'w World, key: &Key, partition: PartitionId) -> Vec<H
 /// Returns the nodes whose copy of a key is in a write buffer, and not yet on their disk.
 #[cfg(all(target_arch = "wasm32", feature = "world"))]
 pub(crate) fn buffering(world: &World, name: &str) -> Vec<u32> {
-    if world.spec().base.config.write_buffer == 0 {
+    if world.setup().config.write_buffer == 0 {
         return Vec::new();
     }
     let key = Key::new(name.as_bytes());
@@ -266,7 +266,7 @@ pub fn node(world: &World, id: NodeId) -> api::NodeView {
         incarnation: view.map(|view| view.identity().incarnation),
         // A running node reports its own token map, because the ring may have split in two.
         partitions: view.map_or(world.ring(), |view| view.ring()).tokens_of(id),
-        zone: Some(world.spec().base.nodes[id.index()].zone.clone()),
+        zone: Some(world.setup().nodes[id.index()].zone.clone()),
         history: Some(history(world, id)),
         slow_factor: Some(machine.slowness),
         queue: Some(machine.inbox.len()),
@@ -276,7 +276,7 @@ pub fn node(world: &World, id: NodeId) -> api::NodeView {
         suspects: suspects.map(|suspect| suspicion(world, suspect)).collect(),
         suspected_by: suspected_by.map(|node| world.name(node)).collect(),
         coordinating: coordinating.map(|op| op.name.clone()).collect(),
-        phi: world.spec().base.config.suspect_phi.map(|_| phis(world, id)),
+        phi: world.setup().config.suspect_phi.map(|_| phis(world, id)),
         yields: view.and_then(|view| throttle(view.admission())),
     }
 }
@@ -338,7 +338,7 @@ pub fn ops(world: &World) -> Vec<api::OpView> {
 
 pub fn op(world: &World, op: &OpRecord) -> api::OpView {
     let name = |node: NodeId| world.name(node);
-    let counts = world.spec().base.config.quorum.counts_stand_ins();
+    let counts = world.setup().config.quorum.counts_stand_ins();
     let is_counted = |a: &&Acknowledged| counts || a.replica.stands_in_for.is_none();
     let answer = |a: &Acknowledged| api::Answer {
         node: name(a.replica.node),
@@ -494,7 +494,7 @@ mod tests {
 
     #[test]
     fn a_timeline_shows_what_is_no_traffic_and_the_traffic_of_requests() {
-        let scenario = Scenario::parse(TROUBLED).unwrap_or_else(|why| panic!("{why}"));
+        let scenario = Scenario::from_json(TROUBLED).unwrap_or_else(|why| panic!("{why}"));
         let mut timeline = Timeline::new(scenario);
         timeline.seek(Instant::from_ms_f64(13_000.0));
         let world = timeline.world();
@@ -527,7 +527,7 @@ mod tests {
             {{ "at_ms": 400, "get": {{ "key": "k" }} }},
             {{ "at_ms": 500, "put": {{ "key": "k", "value": "d", "context": "g1" }} }}] }}"#
         );
-        let mut world = World::new(Scenario::parse(&text).expect("a good scenario").setup());
+        let mut world = World::from_scenario(&Scenario::from_json(&text).expect("a good scenario"));
         world.run_to(world.setup().until, u64::MAX);
         world
     }
@@ -538,7 +538,7 @@ mod tests {
             { "at_ms": 100, "put": { "key": "k", "value": "a" } },
             { "at_ms": 500, "crash": { "node": "C" } },
             { "at_ms": 600, "leave": { "node": "C" } }] }"#;
-        let mut world = World::new(Scenario::parse(text).expect("a good scenario").setup());
+        let mut world = World::from_scenario(&Scenario::from_json(text).expect("a good scenario"));
         world.run_to_end();
         assert!(!world.ring().is_moving());
         assert_eq!(key(&world, "k").holders.len(), 3);

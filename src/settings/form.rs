@@ -107,9 +107,6 @@ pub fn list<T: Form + Default>(json: &Json, allowed: &str) -> Result<Vec<T>, Bad
 
 /// States a type that is an object in the JSON, with its fields. `as` gives a field another name
 /// there, `= default` lets it be left out. Nothing but an object is taken, and no other field.
-///
-/// A released struct cannot gain a field. `+ { … }` adds one to the JSON alone: it is checked, and its
-/// user reads it from the JSON. With `=> field by function`, it is stored in a released field.
 macro_rules! object {
     ($(
         $(#[$meta:meta])*
@@ -119,10 +116,6 @@ macro_rules! object {
                 $field:ident $(as $json:literal)?: $type:ty $(= $default:ident)?,
             )*
         }
-        $(+ {$(
-            $(#[$extra_meta:meta])*
-            $extra:ident: $extra_type:ty $(=> $into:ident by $store:path)?,
-        )+})?
     )+) => {$(
         #[cfg_attr(
             all(test, not(target_arch = "wasm32")),
@@ -138,13 +131,6 @@ macro_rules! object {
                 $(#[cfg_attr(all(test, not(target_arch = "wasm32")), schemars($default))])?
                 pub $field: $type,
             )*
-            $($(
-                $(#[$extra_meta])*
-                #[cfg(all(test, not(target_arch = "wasm32")))]
-                #[schemars(default)]
-                #[allow(dead_code, reason = "only the schema uses it")]
-                $extra: Option<$extra_type>,
-            )+)?
         }
 
         impl $crate::settings::form::Form for $name {
@@ -156,18 +142,8 @@ macro_rules! object {
                     &[$((
                         $crate::settings::form::name_of!($field $($json)?),
                         $crate::settings::form::must_be!($($default)?),
-                    ),)* $($((stringify!($extra), false),)+)?];
-                $($(let mut $extra: Option<$extra_type> = None;)+)?
-                $crate::settings::form::fields(
-                    json,
-                    $allowed,
-                    KNOWN,
-                    &mut [$(&mut self.$field,)* $($(&mut $extra,)+)?],
-                )?;
-                $($($(if let Some(given) = $extra {
-                    $store(given, &mut self.$into)?;
-                })?)+)?
-                Ok(())
+                    ),)*];
+                $crate::settings::form::fields(json, $allowed, KNOWN, &mut [$(&mut self.$field),*])
             }
         }
     )+};

@@ -36,23 +36,20 @@ fn either(words: &[&str]) -> String {
 }
 
 /// An enum whose variants are words of the format, and may have numbers: `Put(3) = "put"`.
-///
-/// A released enum cannot gain a variant. `+ { "word" => Variant }` adds words to the JSON alone.
 macro_rules! words {
     (
         $(#[$doc:meta])*
         $name:ident {
             $($(#[$variant_doc:meta])* $variant:ident $(($number:literal))? = $word:literal),+ $(,)?
         }
-        $(+ { $($extra:literal => $meaning:ident),+ $(,)? })?
     ) => {
         $(#[$doc])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum $name { $($(#[$variant_doc])* $variant $(= $number)?),+ }
 
         impl $crate::settings::word::Word for $name {
-            const WORDS: &'static [&'static str] = &[$($word,)+ $($($extra,)+)?];
-            const MEANINGS: &'static [Self] = &[$($name::$variant,)+ $($($name::$meaning,)+)?];
+            const WORDS: &'static [&'static str] = &[$($word),+];
+            const MEANINGS: &'static [Self] = &[$($name::$variant),+];
 
             fn word(self) -> &'static str {
                 match self { $($name::$variant => $word),+ }

@@ -5,13 +5,11 @@ mod recent;
 use crate::api::actions::{ActionKind, RunAction, ShopSettings};
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
-use crate::sim::disk::Health;
+use crate::sim::command::Entry;
 use crate::sim::setup::Setup;
-use crate::sim::spec::{Spec, Step};
-use crate::sim::verbs::crash::{CRASHED, DiskFate};
-use crate::sim::verbs::message::HandWord;
+use crate::sim::verbs::crash::CRASHED;
 use crate::sim::verbs::reconnect::is_same_set;
-use crate::sim::verbs::{Added, AnyCommand, Change, Command, Kind, shop};
+use crate::sim::verbs::{Change, Command, Kind};
 pub(crate) use recent::RecentActions;
 
 /// The effect of a command. See [`RunAction`](crate::api::actions::RunAction) for the fields.
@@ -29,11 +27,11 @@ pub(crate) struct Action {
     is_one_way: bool,
 }
 
-/// Returns the actions of a script, or of its first steps, in the order in which they began.
-pub(crate) fn of(ring: &Setup, script: &[Step]) -> Vec<Action> {
+/// Returns the actions of a script's first steps, in the order in which they began.
+pub(crate) fn of(setup: &Setup, steps: usize) -> Vec<Action> {
     let mut history = History::default();
-    for (index, step) in script.iter().enumerate() {
-        step.command().inspect(|command| history.apply(ring, command, step.at, index));
+    for (index, step) in setup.script[..steps].iter().enumerate() {
+        step.command().inspect(|command| history.apply(setup, command, step.at, index));
     }
     history.actions
 }
@@ -41,22 +39,22 @@ pub(crate) fn of(ring: &Setup, script: &[Step]) -> Vec<Action> {
 /// Describes the actions of a script's first steps. `has_stayed` says whether a node is still a
 /// member although it was to leave at some time, and `is_own` whether the user issued a step.
 pub(crate) fn describe(
-    spec: &Spec,
+    setup: &Setup,
     steps: usize,
     has_stayed: &dyn Fn(NodeId, Instant) -> bool,
     is_own: &dyn Fn(usize) -> bool,
 ) -> Vec<RunAction> {
-    describe_all(spec, of(&spec.base, &spec.script[..steps]), has_stayed, is_own)
+    describe_all(setup, of(setup, steps), has_stayed, is_own)
 }
 
 fn describe_all(
-    spec: &Spec,
+    setup: &Setup,
     all: Vec<Action>,
     has_stayed: &dyn Fn(NodeId, Instant) -> bool,
     is_own: &dyn Fn(usize) -> bool,
 ) -> Vec<RunAction> {
     let changes: Vec<Action> = all.iter().filter(|it| it.changes_membership()).cloned().collect();
-    let names = |nodes: &[NodeId]| nodes.iter().map(|&node| spec.name(node).into()).collect();
+    let names = |nodes: &[NodeId]| nodes.iter().map(|&node| setup.name(node).into()).collect();
     let mut latest_shop = None;
     let describe = |action: Action| RunAction {
         kind: action.kind,
@@ -67,7 +65,7 @@ fn describe_all(
         removed_ms: removal(&action, &changes, has_stayed).map(Instant::as_ms_f64),
         is_own: is_own(action.step),
         fault: action.fault.map(|(_, label)| label),
-        shop: shoppers_after(&spec.script[action.step], &mut latest_shop),
+        shop: shoppers_after(&setup.script[action.step], &mut latest_shop),
     };
     all.into_iter().map(describe).collect()
 }
@@ -91,18 +89,18 @@ fn removal(
 }
 
 /// Returns whether a command would begin a fault or a change of membership in a healthy ring.
-pub(crate) fn disturbs(ring: &Setup, command: &AnyCommand) -> bool {
+pub(crate) fn disturbs(ring: &Setup, command: &Command) -> bool {
     let mut history = History::default();
     history.apply(ring, command, Instant::ZERO, 0);
     history.actions.iter().any(|it| it.fault.is_some() || it.changes_membership())
 }
 
 /// Returns the shoppers' settings after a step, if it changes them, and keeps them in `latest`.
-fn shoppers_after(step: &Step, latest: &mut Option<ShopSettings>) -> Option<ShopSettings> {
-    let command = step.command()?;
-    match command.added.as_deref() {
-        Some(Added::Traffic(it)) => latest.as_mut()?.requests_per_second = it.requests_per_second,
-        _ => *latest = Some(shop::settings(command)?),
+fn shoppers_after(step: &Entry, latest: &mut Option<ShopSettings>) -> Option<ShopSettings> {
+    match step.command()? {
+        Command::Shop(shop) => *latest = Some(shop.settings()),
+        Command::Traffic(it) => latest.as_mut()?.requests_per_second = it.requests_per_second,
+        _ => return None,
     }
     latest.clone()
 }
@@ -124,56 +122,17 @@ impl Action {
     }
 
     /// Returns the command as an action without a duration, or nothing if it is never an action.
-    fn of(command: &AnyCommand, at: Instant, step: usize) -> Option<Action> {
-        let kind = match (command.added.as_deref(), command.released.as_deref()) {
-            (Some(Added::Reconnect(_)), _) => ActionKind::Reconnect,
-            (Some(Added::Traffic(_)), _) => ActionKind::Traffic,
-            (_, released) => kind_of(released?)?,
-        };
-        let (nodes, others, is_one_way) = match command.released.as_deref() {
-            Some(Command::Cut(it)) => (it.from.clone(), it.to.clone(), it.one_way),
-            Some(Command::Clog(it)) => (it.from.clone(), it.to.clone(), it.one_way),
-            Some(Command::Message(it)) => (vec![it.from], vec![it.to], true),
-            Some(other) => (Vec::from_iter(other.node()), Vec::new(), false),
-            None => (command.nodes(), Vec::new(), false),
+    fn of(command: &Command, at: Instant, step: usize) -> Option<Action> {
+        let kind = command.action_kind()?;
+        let (nodes, others, is_one_way) = match command {
+            Command::Cut(it) => (it.from.clone(), it.to.clone(), it.one_way),
+            Command::Clog(it) => (it.from.clone(), it.to.clone(), it.one_way),
+            Command::Message(it) => (vec![it.from], vec![it.to], true),
+            Command::Reconnect(_) => (command.nodes(), Vec::new(), false),
+            _ => (Vec::from_iter(command.node()), Vec::new(), false),
         };
         Some(Action { kind, nodes, others, from: at, to: Some(at), step, fault: None, is_one_way })
     }
-}
-
-fn kind_of(command: &Command) -> Option<ActionKind> {
-    Some(match command {
-        Command::Crash(crash) => match crash.disk {
-            DiskFate::Keep | DiskFate::Torn => ActionKind::Kill,
-            DiskFate::Lose => ActionKind::Erase,
-            DiskFate::Old => ActionKind::Restore,
-        },
-        Command::Disk(disk) => match disk.is {
-            Health::Well => ActionKind::RepairDisk,
-            Health::Full => ActionKind::FullDisk,
-            Health::Failing => ActionKind::FailingDisk,
-            Health::Slow => ActionKind::SlowDisk,
-        },
-        Command::Message(message) => match message.act {
-            HandWord::Drop | HandWord::Hold => ActionKind::Message,
-            HandWord::Deliver | HandWord::Duplicate => return None,
-        },
-        Command::Join(_) => ActionKind::Join,
-        Command::Leave(_) => ActionKind::Leave,
-        Command::Restart(_) => ActionKind::Restart,
-        Command::Pause(_) => ActionKind::Pause,
-        Command::Resume(_) => ActionKind::Resume,
-        Command::Slow(_) => ActionKind::Slow,
-        Command::Skew(_) => ActionKind::Skew,
-        Command::Cut(_) => ActionKind::Cut,
-        Command::Clog(_) => ActionKind::Clog,
-        Command::Heal(_) => ActionKind::Heal,
-        Command::Network(_) => ActionKind::Latency,
-        Command::Workload(workload) if workload.0.is_shop() => ActionKind::Shop,
-        Command::Workload(_) => ActionKind::Workload,
-        Command::Put(_) | Command::Get(_) | Command::Delete(_) => return None,
-        Command::Backup(_) | Command::Chance(_) => return None,
-    })
 }
 
 #[derive(Clone, Debug, Default)]
@@ -186,18 +145,18 @@ struct History {
 }
 
 impl History {
-    fn apply(&mut self, ring: &Setup, command: &AnyCommand, at: Instant, step: usize) {
+    fn apply(&mut self, ring: &Setup, command: &Command, at: Instant, step: usize) {
         use ActionKind::*;
         let Some(action) = Action::of(command, at, step) else { return };
         self.lasting.retain(|&index| self.actions[index].to.is_none_or(|to| to > at));
         let mut changes = Vec::new();
-        command.released.iter().for_each(|it| it.change(ring, &mut changes));
+        command.change(ring, &mut changes);
         if action.kind == Join {
             // A join also starts a node that is down.
             changes.push(Change::Ends((CRASHED, command.node())));
         }
         let mut ended = Vec::new();
-        if let Some(Added::Reconnect(command)) = command.added.as_deref() {
+        if let Command::Reconnect(command) = command {
             ended = self.end(at, &|it| it.kind == Cut && command.ends(&it.nodes, &it.others));
         }
         for change in changes {

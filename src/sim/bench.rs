@@ -78,7 +78,7 @@ impl Workload {
                     "disk_latency_ms": [0, 0], "network": {{ "latency_ms": [1, 10] }} }},
                 "script": [{script}], "until_ms": {lasts} }}"#
         );
-        let mut setup = Scenario::parse(&text)?.setup();
+        let mut setup = Scenario::from_json(&text)?.setup();
         if let Workload::Store { keys } = self {
             let script = &mut Rc::make_mut(&mut setup).script;
             script.iter_mut().for_each(|entry| set_keys(&mut entry.action, keys));

@@ -13,6 +13,22 @@ pub struct Entry {
     pub action: Action,
 }
 
+impl Entry {
+    pub fn command(&self) -> Option<&Command> {
+        match &self.action {
+            Action::Command(command) => Some(command),
+            Action::Expect(_) => None,
+        }
+    }
+
+    pub fn expectation(&self) -> Option<&Predicate> {
+        match &self.action {
+            Action::Command(_) => None,
+            Action::Expect(predicate) => Some(predicate),
+        }
+    }
+}
+
 /// Shared: a script is in the scenario, its setup and every checkpoint, and never changes.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Action {

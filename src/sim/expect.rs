@@ -4,7 +4,7 @@ use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Span;
 use crate::sim::counters::Counters;
-use crate::sim::grammar::questions::STATUS_COUNTER;
+use crate::sim::grammar::questions::StatusWord;
 use crate::sim::op::OpKind;
 
 /// A condition on the state of a run.
@@ -89,6 +89,10 @@ pub enum Predicate {
         key: Key,
         is: bool,
     },
+    /// The ring's status, as the health monitor reports it.
+    Status {
+        is: StatusWord,
+    },
 }
 
 /// Which operation of a client is meant.
@@ -127,8 +131,8 @@ impl Predicate {
             Predicate::All(parts) | Predicate::Any(parts) => parts.iter().any(Predicate::is_costly),
             Predicate::Not(inner) => inner.is_costly(),
             Predicate::Converged | Predicate::Members { .. } | Predicate::Invariants { .. } => true,
-            Predicate::Linearizable { .. } => true,
-            _ => self.is_about_status(),
+            Predicate::Linearizable { .. } | Predicate::Status { .. } => true,
+            _ => false,
         }
     }
 
@@ -139,7 +143,7 @@ impl Predicate {
                 parts.iter().any(Self::is_about_status)
             }
             Predicate::Not(inner) => inner.is_about_status(),
-            Predicate::Counter { name, .. } => name == STATUS_COUNTER,
+            Predicate::Status { .. } => true,
             _ => false,
         }
     }

@@ -3,7 +3,6 @@
 use crate::base::time::Instant;
 use crate::sim::actions::{self, Action};
 use crate::sim::setup::Setup;
-use crate::sim::spec::Step;
 use crate::sim::verbs::Kind;
 
 /// One trouble, from the act that began it.
@@ -21,15 +20,10 @@ const SHOWN_MAX: usize = 500;
 
 /// The troubles that began up to `now`, in the order in which they did.
 pub fn faults(setup: &Setup, now: Instant) -> Vec<Fault> {
-    of_script(setup, &setup.script.iter().cloned().map(Step::from).collect::<Vec<_>>(), now)
-}
-
-/// Like [`faults`], for any script.
-pub(crate) fn of_script(ring: &Setup, script: &[Step], now: Instant) -> Vec<Fault> {
-    let past = &script[..script.partition_point(|step| step.at <= now)];
+    let past = setup.script.partition_point(|entry| entry.at <= now);
     let fault =
         |Action { fault, from, to, .. }| fault.map(|(kind, text)| Fault { kind, text, from, to });
-    let mut faults: Vec<Fault> = actions::of(ring, past).into_iter().filter_map(fault).collect();
+    let mut faults: Vec<Fault> = actions::of(setup, past).into_iter().filter_map(fault).collect();
     faults.drain(..faults.len().saturating_sub(SHOWN_MAX));
     faults
 }
@@ -43,7 +37,7 @@ mod tests {
 
     fn told(script: &str, now_ms: f64) -> Vec<(String, f64, Option<f64>)> {
         let text = format!(r#"{{ "version": 1, "script": [{script}], "until_ms": 10000 }}"#);
-        let setup = Scenario::parse(&text).expect("a good scenario").setup();
+        let setup = Scenario::from_json(&text).expect("a good scenario").setup();
         let ms = |at: Instant| at.as_ms_f64();
         let told = |fault: Fault| (fault.text, ms(fault.from), fault.to.map(ms));
         faults(&setup, Instant::from_ms_f64(now_ms)).into_iter().map(told).collect()
@@ -91,7 +85,7 @@ mod tests {
             nodes.join(", "),
             from.join(", ")
         );
-        let setup = Scenario::parse(&text).expect("a good scenario").setup();
+        let setup = Scenario::from_json(&text).expect("a good scenario").setup();
         let told = faults(&setup, Instant::from_ms_f64(9.0));
         assert_eq!(told[0].text, "13 nodes | B");
     }

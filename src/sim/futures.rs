@@ -46,7 +46,7 @@ impl Futures {
                 BadInput::new(&path, refusal.found.clone(), refusal.allowed.clone())
             })?;
         }
-        let mut world = World::from_scenario_without_log(&scenario);
+        let mut world = World::without_log(scenario.setup());
         if let Some(before) = from.0.checked_sub(1) {
             world.run_to(Instant::ZERO + Span(before), u64::MAX);
         }
@@ -59,7 +59,7 @@ impl Futures {
         let line = format!(r#"{{ "chance": "{number}" }}"#);
         scenario.add(&line, self.from).expect("a number is a word that chance may have");
         let mut world = self.world.clone();
-        world.set_spec(scenario.spec());
+        world.set_setup(scenario.setup());
         world.run_to(self.asked_at, u64::MAX);
         if self.asks_own_expects {
             return world.expects().iter().all(|expected| expected.ok || expected.at < self.from);
@@ -96,7 +96,7 @@ impl Futures {
 }
 
 fn check_has_expects(scenario: &Scenario, from: Instant, to: Instant) -> Result<(), BadInput> {
-    let setup = scenario.spec();
+    let setup = scenario.setup();
     if setup
         .script
         .iter()
@@ -130,12 +130,12 @@ mod tests {
     fn each_future_is_the_scenario_with_one_line_more() {
         let futures = Futures::new(RACE, FRESH, ms(2000.0), ms(2500.0)).expect("good input");
         let alone = |number: u32| {
-            let mut scenario = Scenario::parse(RACE).expect("a good scenario");
+            let mut scenario = Scenario::from_json(RACE).expect("a good scenario");
             let line = format!(r#"{{ "chance": "{number}" }}"#);
-            scenario.with(&line, ms(2000.0)).expect("a good line");
+            scenario.add(&line, ms(2000.0)).expect("a good line");
             let expect = format!(r#"{{ "expect": {FRESH} }}"#);
-            scenario.with(&expect, ms(2500.0)).expect("a good question");
-            let mut world = World::new(scenario.setup());
+            scenario.add(&expect, ms(2500.0)).expect("a good question");
+            let mut world = World::from_scenario(&scenario);
             world.run_to(ms(2500.0), u64::MAX);
             world.expects()[0].ok
         };

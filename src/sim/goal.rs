@@ -68,7 +68,7 @@ mod tests {
             { "at_ms": 200, "put": { "as": "milk", "key": "cart:ann", "value": "milk" } },
             { "at_ms": 900, "crash": { "node": "B" } },
             { "at_ms": 2000, "join": { "name": "G", "via": "A" } } ], "until_ms": 60000 }"#;
-        Timeline::new(Scenario::parse(text).expect("the scenario is good"))
+        Timeline::new(Scenario::from_json(text).expect("the scenario is good"))
     }
 
     fn at(ms: u64) -> Instant {

@@ -43,7 +43,7 @@ pub fn measure(machines: u32, clients: u32) -> Result<Growth, BadInput> {
                 "for_ms": 4000 }} }}],
             "until_ms": 4000 }}"#
     );
-    let mut world = World::from_scenario_without_log(&Scenario::from_json(&scenario)?);
+    let mut world = World::without_log(Scenario::from_json(&scenario)?.setup());
     let begins = Instant::ZERO + BEGINS;
     world.run_to(begins, u64::MAX);
     let before = counted(&world);

@@ -12,7 +12,7 @@ use crate::base::time::Instant;
 use crate::protocol::message::Notice;
 use crate::sim::kind::MessageKind;
 use crate::sim::network::Loss;
-use crate::sim::verbs::{AnyCommand, Command, Named};
+use crate::sim::verbs::Command;
 
 /// An event of a run, with its time and its cause.
 #[derive(Debug)]
@@ -63,8 +63,7 @@ pub enum What {
         node: NodeId,
         notice: Notice,
     },
-    /// An event that has only a caption: a command found nothing to do, or it is one that
-    /// [`Command`] cannot hold.
+    /// A command found nothing to do.
     Idle {
         why: String,
     },
@@ -111,8 +110,6 @@ pub struct Log {
     /// In all chunks together.
     held: usize,
     next_id: u64,
-    /// The commands in the window that [`What::Did`] cannot hold, with the ids of their events.
-    added: Rc<VecDeque<(u64, AnyCommand)>>,
     is_kept: bool,
     forgets_nothing: bool,
 }
@@ -159,35 +156,6 @@ impl Log {
             self.push(LogEvent { id, at, cause, what: what() });
         }
         id
-    }
-
-    /// Logs any command. [`Log::command`] returns it whole.
-    pub(crate) fn add_command(
-        &mut self,
-        at: Instant,
-        command: &AnyCommand,
-        ring: &impl Named,
-    ) -> u64 {
-        let id = self.add(at, None, || match &command.released {
-            Some(released) => What::Did(released.clone()),
-            None => What::Idle { why: command.tell(ring) },
-        });
-        if self.is_kept && command.added.is_some() {
-            let oldest = self.next_id - self.held as u64;
-            let added = Rc::make_mut(&mut self.added);
-            added.drain(..added.partition_point(|&(event, _)| event < oldest));
-            added.push_back((id, command.clone()));
-        }
-        id
-    }
-
-    /// Returns the command that an event records, if it records one.
-    pub(crate) fn command(&self, event: &LogEvent) -> Option<AnyCommand> {
-        match (self.added.binary_search_by_key(&event.id, |&(id, _)| id), &event.what) {
-            (Ok(index), _) => Some(self.added[index].1.clone()),
-            (Err(_), What::Did(released)) => Some(released.clone().into()),
-            (Err(_), _) => None,
-        }
     }
 
     /// Apart from what builds the event, which is another closure each time: one copy is enough.

@@ -2,7 +2,7 @@
 //!
 //! | part | modules |
 //! |---|---|
-//! | the world | [`world`], `spec`, [`setup`], [`schedule`], [`machine`], [`disk`], [`network`] |
+//! | the world | [`world`], [`setup`], [`schedule`], [`machine`], [`disk`], [`network`] |
 //! | the scenario format | [`scenario`], [`verbs`], [`grammar`], [`command`] |
 //! | checks | [`oracle`], [`expect`], [`goal`], `swarm` |
 //! | analysis | [`timeline`], [`futures`], [`report`], `search`, `compare`, `experiment` |
@@ -44,7 +44,6 @@ pub mod schedule;
 #[cfg(any(not(target_arch = "wasm32"), feature = "swarm"))]
 pub mod search;
 pub mod setup;
-pub(crate) mod spec;
 #[cfg(any(not(target_arch = "wasm32"), feature = "swarm"))]
 pub mod swarm;
 pub mod timeline;

@@ -113,7 +113,7 @@ pub fn with_shares(view: &Rc<View>) -> Rc<View> {
 
 /// Like [`with_shares`], with the planner that this world's nodes use.
 pub(crate) fn planned_view(world: &World) -> Rc<View> {
-    with_shares_by(world.spec().planner(), world.truth())
+    with_shares_by(world.config().planner(), world.truth())
 }
 
 fn with_shares_by(planner: Planner, view: &Rc<View>) -> Rc<View> {
@@ -134,7 +134,7 @@ mod tests {
     fn the_preview_of_a_join_comes_true_in_the_production_profile() {
         let text = r#"{ "version": 1, "config": { "profile": "production" }, "until_ms": 9000,
             "script": [{ "at_ms": 100, "join": { "name": "G" } }] }"#;
-        let mut world = World::new(Scenario::parse(text).unwrap().setup());
+        let mut world = World::from_scenario(&Scenario::from_json(text).unwrap());
         world.run_to(Instant::from_ms_f64(100.0), u64::MAX);
         let preview = planned_view(&world);
         world.run_to_end();

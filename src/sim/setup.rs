@@ -16,9 +16,6 @@ pub use crate::sim::numbering::Numbering;
 use crate::sim::verbs::Named;
 
 /// Everything that a world starts from: its nodes, settings and script.
-///
-/// It holds the scenario format of release 0.7. [`World::from_scenario`](crate::World::from_scenario)
-/// runs any scenario.
 #[derive(Clone, Debug)]
 pub struct Setup {
     pub title: String,
@@ -38,6 +35,8 @@ pub struct Setup {
     /// Inputs that wait for one machine at a time. One message more is lost, one request more is
     /// refused.
     pub queue_max: usize,
+    /// Whether an overloaded machine refuses requests instead of queueing them.
+    pub load_shedding: bool,
     pub coordination: Coordination,
     /// In the order of their moments; what shares a moment keeps the script's order.
     pub script: Vec<Entry>,
@@ -45,6 +44,22 @@ pub struct Setup {
 }
 
 impl Setup {
+    /// Returns the same ring with another script. The run lasts at least until its last entry.
+    pub fn with_script(&self, script: Vec<Entry>) -> Rc<Setup> {
+        let until = script.last().map_or(self.until, |last| last.at.max(self.until));
+        Rc::new(Setup {
+            title: self.title.clone(),
+            seed: self.seed.clone(),
+            config: self.config.clone(),
+            nodes: self.nodes.clone(),
+            numbering: self.numbering.clone(),
+            network: self.network.clone(),
+            script,
+            until,
+            ..*self
+        })
+    }
+
     /// When two runs part: until then the same happens in both. The beginning, where it is not the
     /// same ring.
     pub fn parts_from(&self, other: &Setup) -> Instant {
@@ -56,6 +71,7 @@ impl Setup {
             && self.network == other.network
             && self.disk_latency == other.disk_latency
             && (self.service, self.queue_max) == (other.service, other.queue_max)
+            && self.load_shedding == other.load_shedding
             && self.coordination == other.coordination;
         if !is_alike {
             return Instant::ZERO;

@@ -12,8 +12,7 @@ use crate::protocol::message::{Notice, Suspicion};
 use crate::sim::log::{Hop, LogEvent, What};
 use crate::sim::network::Loss;
 use crate::sim::op::{OpKind, OpRecord, Outcome};
-use crate::sim::verbs::reconnect::Reconnect;
-use crate::sim::verbs::{Added, Command};
+use crate::sim::verbs::Command;
 use crate::sim::words::{self, Told};
 use crate::sim::world::World;
 
@@ -276,12 +275,12 @@ impl<'w> Chain<'w> {
 
     /// The act that brought a node back.
     fn follow_return(&mut self, whom: NodeId, before: u64) {
-        let returns =
-            |command: &Command| command.mends() && command.node().is_none_or(|node| node == whom);
-        let found = self.newest(&|event| {
-            event.id < before
-                && (did(&event.what).is_some_and(returns) || self.reconnection(event).is_some())
-        });
+        let returns = |command: &Command| match command {
+            Command::Reconnect(_) => true,
+            _ => command.mends() && command.node().is_none_or(|node| node == whom),
+        };
+        let found =
+            self.newest(&|event| event.id < before && did(&event.what).is_some_and(returns));
         self.found.extend(found);
     }
 
@@ -311,18 +310,12 @@ impl<'w> Chain<'w> {
         self.found.extend(found.filter(|event| !is_over(event)));
     }
 
-    fn reconnection(&self, event: &LogEvent) -> Option<Reconnect> {
-        match self.world.log().command(event)?.added.as_deref() {
-            Some(Added::Reconnect(command)) => Some(command.clone()),
-            _ => None,
-        }
-    }
-
     /// Returns whether an event is a cut that a `reconnect` had ended before a later event.
     fn was_reconnected(&self, event: &LogEvent, before: u64) -> bool {
         let Some(Command::Cut(cut)) = did(&event.what) else { return false };
         let between = self.world.log().since(event.id).take_while(|later| later.id < before);
-        between.filter_map(|later| self.reconnection(later)).any(|it| it.ends(&cut.from, &cut.to))
+        let mut commands = between.filter_map(|later| did(&later.what));
+        commands.any(|it| matches!(it, Command::Reconnect(it) if it.ends(&cut.from, &cut.to)))
     }
 
     /// In sentences: what is worth one, the event itself and what directly led to it.

@@ -16,7 +16,7 @@ use crate::sim::world::World;
 
 impl Names for World {
     fn name(&self, node: NodeId) -> String {
-        self.spec().name(node).to_owned()
+        self.setup().name(node).to_owned()
     }
 
     fn actor_name(&self, actor: Actor) -> String {
@@ -24,16 +24,12 @@ impl Names for World {
     }
 
     fn config(&self) -> &Config {
-        &self.spec().base.config
+        &self.setup().config
     }
 }
 
 pub fn tell(world: &World, event: &LogEvent) -> Told {
-    if let Some(command) = world.log().command(event) {
-        let text = command.tell(&world.spec().base);
-        return Told { node: command.node(), ..Told::notable(EventKind::Fault, text) };
-    }
-    let name = |node: &NodeId| world.spec().name(*node);
+    let name = |node: &NodeId| world.setup().name(*node);
     match &event.what {
         What::Sent(hop) => {
             let message = messages::describe(world, hop);
@@ -62,7 +58,10 @@ pub fn tell(world: &World, event: &LogEvent) -> Told {
         What::Asked { op } => of_op(world, *op, EventKind::Client, requests::request),
         What::Answered { op } => of_op(world, *op, EventKind::Answer, requests::result),
         What::Polled { client, node, why } => of_poll(world, *client, *node, *why),
-        What::Did(_) => unreachable!("a command is described above"),
+        What::Did(command) => {
+            let text = command.tell(&**world.setup());
+            Told { node: command.node(), ..Told::notable(EventKind::Fault, text) }
+        }
         What::Noticed { node, notice } => of_notice(world, *node, notice),
         What::Idle { why } => Told::notable(EventKind::Idle, why.clone()),
         What::Expected { ok: true, .. } => Told::minor(EventKind::Expect, captions::expected()),
@@ -90,7 +89,7 @@ fn of_op(
 
 /// Describes a client's request for the membership list. A workload's are never notable.
 fn of_poll(world: &World, client: ClientId, node: NodeId, why: Option<Staleness>) -> Told {
-    let name = |node| world.spec().name(node);
+    let name = |node| world.setup().name(node);
     let text = match why {
         None => captions::polls(&name(node)),
         Some(Staleness::Silent(asked)) => captions::polls_after_silence(&name(asked), &name(node)),

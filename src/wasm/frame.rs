@@ -248,8 +248,8 @@ mod tests {
             r#"{{ "version": 1, "config": {{ "nodes": 6, "disk_latency_ms": [0, 0] }},
                  "script": [{script}], "until_ms": 60000 }}"#
         );
-        let scenario = Scenario::parse(&text).expect("the scenario is good");
-        let mut world = World::new(scenario.setup());
+        let scenario = Scenario::from_json(&text).expect("the scenario is good");
+        let mut world = World::from_scenario(&scenario);
         world.run_to(Instant::ZERO + Span::from_ms(ms), u64::MAX);
         world
     }

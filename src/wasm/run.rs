@@ -21,7 +21,7 @@ impl Run {
     #[wasm_bindgen(constructor)]
     pub fn new(scenario: &str) -> Result<Run, JsError> {
         let scenario = Scenario::from_json(scenario).map_err(said)?;
-        let world = World::from_scenario_without_log(&scenario);
+        let world = World::without_log(scenario.setup());
         Ok(Run { scenario, world })
     }
 
@@ -37,7 +37,7 @@ impl Run {
 
     /// Plays so many events at most; true at the end.
     pub fn play(&mut self, events: u32) -> bool {
-        let until = self.world.spec().base.until;
+        let until = self.world.setup().until;
         self.world.run_to(until, u64::from(events))
     }
 

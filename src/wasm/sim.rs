@@ -180,7 +180,7 @@ impl Sim {
 
     /// The present as numbers; the layout is that of the module `frame`.
     pub fn frame(&mut self) -> js_sys::Float64Array {
-        let until_ms = self.timeline.scenario().spec().base.until.as_ms_f64();
+        let until_ms = self.timeline.scenario().setup().until.as_ms_f64();
         frame::fill(self.timeline.world(), until_ms, &mut self.frame);
         js_sys::Float64Array::from(self.frame.as_slice())
     }
@@ -208,9 +208,9 @@ impl Sim {
 
     #[wasm_bindgen(unchecked_return_type = "Ring")]
     pub fn ring(&self) -> Result<JsValue, JsError> {
-        let setup = self.timeline.scenario().spec();
+        let setup = self.timeline.scenario().setup();
         let end_ms = setup.script.last().map_or(0.0, |entry| entry.at.as_ms_f64());
-        to_js(&views::ring(self.world(), setup.base.until.as_ms_f64(), end_ms))
+        to_js(&views::ring(self.world(), setup.until.as_ms_f64(), end_ms))
     }
 
     #[wasm_bindgen(unchecked_return_type = "KeyView")]
@@ -350,19 +350,16 @@ impl Sim {
 
     #[wasm_bindgen(unchecked_return_type = "RunSettings")]
     pub fn settings(&self) -> Result<JsValue, JsError> {
-        to_js(&settings::settings(self.world().spec()))
+        to_js(&settings::settings(self.world().setup()))
     }
 
     /// Returns the faults up to `until_ms`, by default up to now, in the order in which they began.
     #[wasm_bindgen(unchecked_return_type = "Fault[]")]
     pub fn faults(&self, until_ms: Option<f64>) -> Result<JsValue, JsError> {
-        let setup = self.timeline.scenario().spec();
-        let faults = faults::of_script(
-            &setup.base,
-            &setup.script,
-            until_ms.map_or(self.world().now(), Instant::from_ms_f64),
-        );
-        to_js(&faults.iter().map(|one| views::fault(&setup.base, one)).collect::<Vec<_>>())
+        let setup = self.timeline.scenario().setup();
+        let until = until_ms.map_or(self.world().now(), Instant::from_ms_f64);
+        let faults = faults::faults(&setup, until);
+        to_js(&faults.iter().map(|one| views::fault(&setup, one)).collect::<Vec<_>>())
     }
 
     /// Events of the log from this id on that are still in its window, oldest first.

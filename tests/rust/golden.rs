@@ -23,7 +23,7 @@ fn scenarios() -> BTreeMap<String, Scenario> {
     let read = |path: PathBuf| {
         let name = path.file_stem().expect("a file has a name").to_string_lossy().into_owned();
         let text = fs::read_to_string(&path).expect("a scenario can be read");
-        (name, Scenario::parse(&text).expect("a committed scenario is good"))
+        (name, Scenario::from_json(&text).expect("a committed scenario is good"))
     };
     paths.map(read).collect()
 }
@@ -98,7 +98,7 @@ fn a_checkpoint_restored_in_the_middle_changes_nothing() {
 fn a_run_twice_agrees_after_every_event() {
     for (name, scenario) in scenarios() {
         let setup = scenario.setup();
-        let (mut one, mut other) = (World::new(setup.clone()), World::without_log(setup));
+        let (mut one, mut other) = (World::from_scenario(&scenario), World::without_log(setup));
         while one.step() {
             other.step();
             let event = one.events();

@@ -19,7 +19,7 @@ fn every_scenario_ends_in_its_golden_digest() {
     assert!(!golden.is_empty());
     for (name, digest) in golden {
         let text = SCENARIOS.get_file(format!("{name}.json")).unwrap().contents_utf8().unwrap();
-        let mut world = World::new(Scenario::parse(text).unwrap().setup());
+        let mut world = World::from_scenario(&Scenario::from_json(text).unwrap());
         world.run_to_end();
         assert_eq!(format!("{:016x}", world.digest()), digest, "{name}");
     }

@@ -33,13 +33,12 @@ fn text_of(name: &str) -> String {
 }
 
 fn parse(name: &str, text: &str) -> Scenario {
-    Scenario::parse(text).unwrap_or_else(|refusal| panic!("{name}: {refusal}"))
+    Scenario::from_json(text).unwrap_or_else(|refusal| panic!("{name}: {refusal}"))
 }
 
 fn play(scenario: &Scenario) -> World {
-    let setup = scenario.setup();
-    let until = setup.until;
-    let mut world = World::new(setup).paranoid();
+    let until = scenario.until();
+    let mut world = World::from_scenario(scenario).paranoid();
     assert!(world.run_to(until, u64::MAX));
     world
 }
@@ -97,7 +96,7 @@ fn a_world_that_goes_on_from_a_checkpoint_ends_like_one_that_never_stopped() {
     for (name, text) in texts() {
         let scenario = parse(&name, &text);
         let until = scenario.setup().until;
-        let mut first = World::new(scenario.setup());
+        let mut first = World::from_scenario(&scenario);
         first.run_to(Instant(until.0 / 2), u64::MAX);
         let mut second = first.clone();
         first.run_to(until, u64::MAX);

@@ -227,15 +227,15 @@ fn a_few_recent_actions_tell_when_an_incident_begins() {
         }));
         let json =
             json!({ "version": 1, "config": { "nodes": 8 }, "script": script, "until_ms": 9_000 });
-        let spec = Scenario::from_json(&json.to_string()).unwrap().spec();
+        let setup = Scenario::from_json(&json.to_string()).unwrap().setup();
         let mut recent = RecentActions::default();
         for steps in (1..=script.len()).filter(|_| rng.index(4) > 0) {
-            recent.advance(&spec, steps);
-            let now_ms = spec.script[steps - 1].at.as_ms_f64();
+            recent.advance(&setup, steps);
+            let now_ms = setup.script[steps - 1].at.as_ms_f64();
             let begins =
                 |all: &[_]| incidents::of(all).last().is_some_and(|it| it.from_ms == now_ms);
-            let few = recent.describe(&spec, &|_, _| false);
-            let all = describe(&spec, steps, &|_, _| false, &|_| false);
+            let few = recent.describe(&setup, &|_, _| false);
+            let all = describe(&setup, steps, &|_, _| false, &|_| false);
             assert_eq!(begins(&few), begins(&all), "seed {seed}, step {steps}");
             assert!(few.len() < 30, "seed {seed}: {}", few.len());
             begun += u32::from(begins(&all));

@@ -8,7 +8,7 @@ use crate::api::actions::{ActionKind, RunAction};
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::incidents::TOGETHER_MS;
-use crate::sim::spec::Spec;
+use crate::sim::setup::Setup;
 
 #[derive(Clone, Debug, Default)]
 pub(crate) struct RecentActions {
@@ -19,14 +19,14 @@ pub(crate) struct RecentActions {
 
 impl RecentActions {
     /// Catches up with the first `steps` of a script.
-    pub fn advance(&mut self, spec: &Spec, steps: usize) {
-        let script = &spec.script[..steps];
+    pub fn advance(&mut self, setup: &Setup, steps: usize) {
+        let script = &setup.script[..steps];
         for (index, step) in script.iter().enumerate().skip(self.steps) {
             // The steps of one instant may refer to each other.
             if step.at == script[steps - 1].at && index > 0 && script[index - 1].at < step.at {
-                self.forget_before(spec, step.at);
+                self.forget_before(setup, step.at);
             }
-            step.command().inspect(|it| self.history.apply(&spec.base, it, step.at, index));
+            step.command().inspect(|it| self.history.apply(&setup, it, step.at, index));
         }
         self.steps = steps;
     }
@@ -34,18 +34,18 @@ impl RecentActions {
     /// See [`super::describe`].
     pub fn describe(
         &self,
-        spec: &Spec,
+        setup: &Setup,
         has_stayed: &dyn Fn(NodeId, Instant) -> bool,
     ) -> Vec<RunAction> {
-        describe_all(spec, self.history.actions.clone(), has_stayed, &|_| false)
+        describe_all(setup, self.history.actions.clone(), has_stayed, &|_| false)
     }
 
-    fn forget_before(&mut self, spec: &Spec, now: Instant) {
+    fn forget_before(&mut self, setup: &Setup, now: Instant) {
         use ActionKind::{Erase, Join, Leave, Restore, Shop, Traffic};
         let all = std::mem::take(&mut self.history).actions;
         // A rush is measured against the first rate that was not zero, which needs its shop.
         let mut shop = None;
-        let mut settings = all.iter().map(|it| shoppers_after(&spec.script[it.step], &mut shop));
+        let mut settings = all.iter().map(|it| shoppers_after(&setup.script[it.step], &mut shop));
         let usual = settings.position(|it| it.is_some_and(|it| it.requests_per_second > 0));
         let first_shop = all.iter().position(|it| it.kind == Shop);
         // The latest action of each of these kinds determines a state that lasts.

@@ -47,7 +47,7 @@ fn measure(coordination: &str) -> Row {
             "script": [{{ "at_ms": 0, "workload": {{ "clients": {CLIENTS}, "keys": 2000,
                 "zipf": 0.8, "ops_per_second": {OPS_PER_SECOND}, "for_ms": {LASTS_MS} }} }}] }}"#
     );
-    let scenario = Scenario::parse(&text).expect("the scenario is good");
+    let scenario = Scenario::from_json(&text).expect("the scenario is good");
     let mut world = World::without_log(scenario.setup());
     world.run_to(Instant::from_ms_f64(LASTS_MS.into()), u64::MAX);
     let of = |times: &Histogram| {

@@ -64,7 +64,7 @@ impl Case {
             LASTS_MS + 5_000,
             script.join(",")
         );
-        let setup = Scenario::parse(&text).expect("the scenario is good").setup();
+        let setup = Scenario::from_json(&text).expect("the scenario is good").setup();
         let mut world = World::without_log(setup.clone());
         world.run_to(setup.until, u64::MAX);
         let found = world.load().versions;

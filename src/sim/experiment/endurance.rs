@@ -60,8 +60,8 @@ pub struct Sample {
 /// # Panics
 /// When a check that must always hold is broken: then there is more to do than to look at sizes.
 pub fn measure(plan: Endurance, mut told: impl FnMut(&Sample)) -> Vec<Sample> {
-    let scenario = Scenario::parse(&scenario(plan)).expect("a scenario may have these");
-    let mut world = World::new(scenario.setup());
+    let scenario = Scenario::from_json(&scenario(plan)).expect("a scenario may have these");
+    let mut world = World::from_scenario(&scenario);
     let mut samples = Vec::new();
     for period in 1..=u64::from(plan.periods) {
         world.run_to(Instant(period * plan.period.0), u64::MAX);

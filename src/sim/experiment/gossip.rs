@@ -55,7 +55,8 @@ pub fn rounds(nodes: u32, count: u32, seed: u32) -> Vec<u32> {
                 "gossip_interval_ms": {ROUND}, "disk_latency_ms": [0, 0],
                 "network": {{ "latency_ms": [0, 0] }} }} }}"#
     );
-    let mut world = World::unwatched(Scenario::parse(&text).expect("the scenario is good").setup());
+    let mut world =
+        World::unwatched(Scenario::from_json(&text).expect("the scenario is good").setup());
     let mut rounds = Vec::new();
     while rounds.len() < count as usize {
         // From a full round on, so that all have begun.

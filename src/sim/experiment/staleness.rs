@@ -221,7 +221,7 @@ impl Case {
 
     /// Two nodes in each of N zones. A key has a home in each, and the other node coordinates.
     pub fn setup(&self, seed: u32) -> Rc<Setup> {
-        Scenario::parse(&self.scenario(seed, "")).expect("the scenario is good").setup()
+        Scenario::from_json(&self.scenario(seed, "")).expect("the scenario is good").setup()
     }
 
     fn scenario(&self, seed: u32, script: &str) -> String {
@@ -248,7 +248,7 @@ impl Case {
         const SEEDS: u32 = 3_000;
         let play = |seed, script: &str| {
             let text = self.scenario(seed, script);
-            let setup = Scenario::parse(&text).expect("the scenario is good").setup();
+            let setup = Scenario::from_json(&text).expect("the scenario is good").setup();
             let mut world = World::without_log(setup);
             world.run_to(Instant::from_ms_f64(30_000.0), u64::MAX);
             (text, world)

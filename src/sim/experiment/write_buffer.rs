@@ -71,7 +71,7 @@ fn played(objects: u32, is_durable: bool, script: &str, until_ms: u32) -> World 
                 "durable_replica": {is_durable}, "network": {{ "latency_ms": [0.5, 2] }} }},
             "script": [{script}] }}"#
     );
-    let scenario = Scenario::parse(&text).expect("the scenario is good");
+    let scenario = Scenario::from_json(&text).expect("the scenario is good");
     let mut world = World::without_log(scenario.setup());
     world.run_to(Instant::from_ms_f64(until_ms.into()), u64::MAX);
     world

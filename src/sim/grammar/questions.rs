@@ -2,7 +2,7 @@
 
 use super::bad_input::BadInput;
 use super::form::{self, Form, object};
-use super::scalar::{Bytes, Text, Whole};
+use super::scalar::{Bytes, Text};
 use super::terms::{Count, KeyText, Moment, Name};
 use super::word::words;
 use crate::sim::json::Json;
@@ -11,22 +11,7 @@ words!(AskedWord { Reads = "reads", Writes = "writes" });
 words!(FigureWord { Mean = "mean", P99 = "p99", P999 = "p999" });
 words!(OutcomeWord { Ok = "ok", Refused = "refused", Timeout = "timeout" });
 words!(VerbWord { Put = "put", Get = "get", Delete = "delete" });
-words!(
-    #[non_exhaustive]
-    StatusWord { Healthy = "healthy", Degraded = "degraded", Recovering = "recovering" }
-);
-
-/// The name of the counter that stands for a `status` predicate. Its value numbers the statuses.
-pub(crate) const STATUS_COUNTER: &str = "\0status";
-
-fn store_status(status: StatusWord, into: &mut Option<CounterForm>) -> Result<(), BadInput> {
-    if into.is_some() {
-        return Err(BadInput::new("", "both status and counter", "exactly one of them"));
-    }
-    let (name, equals) = (STATUS_COUNTER.into(), Some(Whole(status as u64)));
-    *into = Some(CounterForm { name, equals, ..CounterForm::default() });
-    Ok(())
-}
+words!(StatusWord { Healthy = "healthy", Degraded = "degraded", Recovering = "recovering" });
 
 object! {
     /// `{}`.
@@ -60,11 +45,10 @@ object! {
         counter: Option<CounterForm> = default,
         latency: Option<LatencyForm> = default,
         invariants: Option<InvariantsForm> = default,
-    } + {
         /// The ring's status. "degraded": a member is down or cut off, or no enabled mechanism will
         /// repair what is outstanding. "recovering": views differ, or hints, transfers or repairs
         /// are outstanding. "healthy": nothing is.
-        status: StatusWord => counter by store_status,
+        status: Option<StatusWord> = default,
     }
 
     /// True if an operation ended with this outcome.
@@ -142,7 +126,6 @@ object! {
 
     /// Whether the requests for a key so far could have been served by a single copy of it. If the
     /// check exceeds its bounds, the condition fails, and so does its negation.
-    #[non_exhaustive]
     LinearizableForm, "an object with key and is" {
         key: KeyText,
         /// Default: true.

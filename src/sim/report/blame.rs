@@ -5,8 +5,7 @@ use std::rc::Rc;
 
 use crate::base::time::Instant;
 use crate::sim::expect::Predicate;
-use crate::sim::log::Log;
-use crate::sim::spec::Spec;
+use crate::sim::setup::Setup;
 use crate::sim::world::answer::holds;
 use crate::sim::world::{Expected, World};
 
@@ -18,7 +17,7 @@ const EVENTS_MAX_WITH_HISTORY: u64 = 5_000;
 const LOOKS: u64 = 2_000;
 
 /// How each of the failed expectations came to fail, in words; empty where that is not known.
-pub(super) fn blame(setup: &Rc<Spec>, failed: &[&Expected], events: u64) -> Vec<String> {
+pub(super) fn blame(setup: &Rc<Setup>, failed: &[&Expected], events: u64) -> Vec<String> {
     let mut questions: Vec<Question> =
         failed.iter().map(|&failed| Question::of(setup, failed)).collect();
     let has_history = questions.iter().any(|it| !it.predicate.checked_keys().is_empty());
@@ -31,7 +30,7 @@ pub(super) fn blame(setup: &Rc<Spec>, failed: &[&Expected], events: u64) -> Vec<
     let mut by_step: Vec<usize> = (0..questions.len()).collect();
     by_step.sort_by_key(|&at| questions[at].good);
     let mut said = vec![String::from("; it did not hold earlier either"); failed.len()];
-    let (mut world, mut step) = (World::from_spec(setup.clone(), Log::new(false)), 0);
+    let (mut world, mut step) = (World::without_log(setup.clone()), 0);
     for at in by_step {
         let Some(good) = questions[at].good else { continue };
         world.run_to(Instant(u64::MAX), good - step);
@@ -50,9 +49,9 @@ struct Question<'s> {
 }
 
 /// Plays the run once, up to the last of the questions.
-fn find_last_good_steps(questions: &mut [Question], setup: &Rc<Spec>, stride: u64) {
+fn find_last_good_steps(questions: &mut [Question], setup: &Rc<Setup>, stride: u64) {
     let end = questions.iter().map(|question| question.before).max().unwrap_or_default();
-    let (mut world, mut step) = (World::from_spec(setup.clone(), Log::new(false)), 0);
+    let (mut world, mut step) = (World::without_log(setup.clone()), 0);
     loop {
         for question in questions.iter_mut().filter(|question| world.now() <= question.before) {
             if holds(question.predicate, &world) {
@@ -67,7 +66,7 @@ fn find_last_good_steps(questions: &mut [Question], setup: &Rc<Spec>, stride: u6
 }
 
 impl<'s> Question<'s> {
-    fn of(setup: &'s Spec, failed: &Expected) -> Question<'s> {
+    fn of(setup: &'s Setup, failed: &Expected) -> Question<'s> {
         let Some(predicate) = setup.script[failed.index].expectation() else {
             unreachable!("what failed is an expect of the script")
         };

@@ -33,7 +33,7 @@ impl<'w> Report<'w> {
     pub fn new(world: &'w World) -> Report<'w> {
         let count = world.node_count();
         let mut by_name: Vec<NodeId> = world.nodes().collect();
-        by_name.sort_by(|&a, &b| world.spec().name(a).cmp(world.spec().name(b)));
+        by_name.sort_by(|&a, &b| world.setup().name(a).cmp(world.setup().name(b)));
         let mut ranks = vec![0; count];
         by_name.iter().enumerate().for_each(|(rank, node)| ranks[node.index()] = rank);
         let mut tokens = vec![0; count];
@@ -55,7 +55,7 @@ impl<'w> Report<'w> {
     }
 
     fn name(&self, node: NodeId) -> &'w str {
-        self.world.spec().name(node)
+        self.world.setup().name(node)
     }
 
     /// As they are written: in a large ring these lists are most of the report.
@@ -102,7 +102,7 @@ impl<'w> Report<'w> {
         let replicas = world.replicas(node).into_iter();
         let keys =
             replicas.map(|(key, held)| (key.bytes(), describe::versions(world, held.versions())));
-        let has_phi = self.has_beliefs && world.spec().base.config.suspect_phi.is_some();
+        let has_phi = self.has_beliefs && world.setup().config.suspect_phi.is_some();
         let view = api::WorldNode {
             state: world.machine_state(node).into(),
             keys: Entries::by_key(keys),
@@ -111,8 +111,7 @@ impl<'w> Report<'w> {
             suspects: self.has_beliefs.then(|| self.in_order_of_names(&world.suspects(node))),
             partitions: self.tokens_of(node),
             merkle_root: Some(format!("{:016x}", world.merkle_root(node))),
-            queue: (world.spec().base.service > Span::ZERO)
-                .then(|| world.machine(node).inbox.len()),
+            queue: (world.setup().service > Span::ZERO).then(|| world.machine(node).inbox.len()),
             phi: has_phi.then(|| describe::phis(world, node)),
         };
         (self.name(node), view)

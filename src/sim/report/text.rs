@@ -34,7 +34,7 @@ impl Verdict {
 /// All `expect`s, and all invariants that hold always.
 pub fn verdict(world: &World, scenario: &Scenario) -> Verdict {
     let failed: Vec<_> = world.expects().iter().filter(|expected| !expected.ok).collect();
-    let blamed = blame(world.spec(), &failed, world.events());
+    let blamed = blame(world.setup(), &failed, world.events());
     let expects = failed.into_iter().zip(blamed).map(|(expected, blame)| {
         let (path, at_ms) = (scenario.path_of(expected.index), expected.at.as_ms_f64());
         let (why, event) = (&expected.why, expected.event);
@@ -60,7 +60,7 @@ fn is_broken(check: &Check) -> bool {
 
 /// Describes how far a run is.
 pub fn progress(world: &World) -> String {
-    let [now, until] = [world.now(), world.spec().base.until].map(|at| at.as_ms_f64() as u64);
+    let [now, until] = [world.now(), world.setup().until].map(|at| at.as_ms_f64() as u64);
     format!("{now} of {until} ms, {} events", world.events())
 }
 
@@ -87,15 +87,15 @@ macro_rules! line {
 }
 
 fn head(out: &mut String, world: &World) {
-    let setup = world.spec();
-    if !setup.base.title.is_empty() {
-        line!(out, "{}\n", setup.base.title);
+    let setup = world.setup();
+    if !setup.title.is_empty() {
+        line!(out, "{}\n", setup.title);
     }
-    let config = &setup.base.config;
+    let config = &setup.config;
     line!(
         out,
         "seed {:?} · {} nodes · N={} R={} W={} · {} partitions{}",
-        setup.base.seed,
+        setup.seed,
         world.node_count(),
         config.n,
         config.r,
@@ -135,7 +135,7 @@ fn idle(out: &mut String, world: &World) {
 }
 
 fn ending(world: &World, op: &OpRecord) -> String {
-    let setup = world.spec();
+    let setup = world.setup();
     let took = op
         .finished
         .map_or(String::new(), |at| format!(" after {}", prose::duration(at - op.started)));
@@ -169,7 +169,7 @@ fn ending(world: &World, op: &OpRecord) -> String {
 fn nodes(out: &mut String, world: &World) {
     line!(out, "\nNodes");
     for node in (0..world.node_count() as u32).map(NodeId).take(ROWS) {
-        let setup = world.spec();
+        let setup = world.setup();
         let suspects = world.suspects(node);
         let mut names: Vec<&str> = suspects.iter().map(|&other| setup.name(other)).collect();
         names.sort_unstable();

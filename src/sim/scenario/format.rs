@@ -40,10 +40,9 @@ object! {
         search: Option<SearchForm> = default,
         /// The location of this JSON Schema, for editors. The simulator ignores it.
         schema as "$schema": Option<String> = default,
-    } + {
         /// Whether a reader's fault or request outside a task of the guide is a detour, which the
         /// page explains and then undoes. Default: false, so that it becomes part of the run.
-        detours: bool,
+        detours: Option<bool> = default,
     }
 }
 

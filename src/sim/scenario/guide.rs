@@ -15,7 +15,7 @@ use crate::sim::grammar::scalar::{Whole, number};
 use crate::sim::grammar::terms::{KeyText, Moment, Name};
 use crate::sim::grammar::word::words;
 use crate::sim::json::{Json, object};
-use crate::sim::verbs::AnyEntryForm;
+use crate::sim::verbs::EntryForm;
 
 pub const STEPS_MAX: usize = 30;
 /// What a person reads in one breath, and what fits on a wall.
@@ -41,15 +41,13 @@ words!(ViewWord {
     Placement = "placement",
     Growth = "growth",
     History = "history",
-} + {
-    // Only the page, which reads the JSON itself, can tell these from the default view.
-    "hashing" => Ring,
-    "overlap" => Ring,
-    "clocks" => Ring,
-    "tail" => Ring,
-    "gossip" => Ring,
-    "detector" => Ring,
-    "difference" => Ring,
+    Hashing = "hashing",
+    Overlap = "overlap",
+    Clocks = "clocks",
+    Tail = "tail",
+    Gossip = "gossip",
+    Detector = "detector",
+    Difference = "difference",
 });
 
 words!(ActionWord {
@@ -84,13 +82,12 @@ object! {
         /// The main points of the lesson, one per line.
         recap: Option<Few<Short, 2, 5>> = default,
         table: Option<TableForm> = default,
-    } + {
         /// What a reader can try here. A presentation omits it.
-        prompt: Short,
+        prompt: Option<Short> = default,
         /// Screens that come before `say`, while the run waits at the step's start.
-        before: Screens,
+        before: Option<Screens> = default,
         /// Screens that follow once the step has ended.
-        after: Screens,
+        after: Option<Screens> = default,
     }
 
     /// The view to show, and the node, key or operation to select in it.
@@ -121,16 +118,15 @@ object! {
         text: Short,
         /// At the end of the step this holds for exactly one of the choices.
         when: PredicateForm,
-    } + {
         /// Why this choice is wrong. A reader who chose it sees this before `wrong`.
-        why: Words<WHY_WORDS>,
+        why: Option<Words<WHY_WORDS>> = default,
     }
 
     TaskForm, "an object with task and hint" {
         task: Short,
         hint: Short,
         /// Script entries that solve the task. "Show me" runs them.
-        solution: Option<Few<AnyEntryForm, 1, SOLUTION_MAX>> = default,
+        solution: Option<Few<EntryForm, 1, SOLUTION_MAX>> = default,
         /// The parts of the task, shown as a checklist.
         progress: Option<Few<ProgressForm, 1, 6>> = default,
         /// After an attempt that did not solve the task, the first entry that holds is shown.
@@ -313,7 +309,7 @@ impl<'s> Checker<'s> {
         if let Some(table) = &step.table {
             check_table(table).map_err(|refusal| refusal.under("table"))?;
         }
-        given.map_or(Ok(()), screens::check)
+        screens::check(step)
     }
 
     fn check_task(&self, task: &TaskForm) -> Result<(), BadInput> {
@@ -337,7 +333,7 @@ impl<'s> Checker<'s> {
 
     /// Returns the time of a solution's entry. Its names are resolved only when it runs, because
     /// the script may by then contain the solution itself, or the reader's own commands.
-    fn solution_time(&self, entry: &AnyEntryForm, earliest_ms: f64) -> Result<f64, BadInput> {
+    fn solution_time(&self, entry: &EntryForm, earliest_ms: f64) -> Result<f64, BadInput> {
         entry.word()?;
         match entry.at_ms.map(|at| at.0) {
             Some(at_ms) if (earliest_ms..=self.until_ms).contains(&at_ms) => Ok(at_ms),

@@ -40,10 +40,8 @@ use crate::sim::json::Json;
 use crate::sim::json::object;
 use crate::sim::scenario::script::check_workloads;
 use crate::sim::setup::Setup;
-use crate::sim::spec::{Addition, Spec, Step};
-use crate::sim::verbs::AnyEntryForm;
-use crate::sim::verbs::RequestForm;
 use crate::sim::verbs::join::JoinForm;
+use crate::sim::verbs::{EntryForm, RequestForm};
 use format::ScenarioForm;
 use newcomers::Newcomers;
 use placement::Placement;
@@ -52,9 +50,7 @@ use std::rc::Rc;
 /// A scenario that can be played, and that can be written down again.
 #[derive(Clone, Debug)]
 pub struct Scenario {
-    spec: Rc<Spec>,
-    /// Whether it was read by [`Scenario::parse`], and so must always fit a [`Setup`].
-    must_fit_setup: bool,
+    setup: Rc<Setup>,
     names: Names,
     newcomers: Newcomers,
     ops: Ops,
@@ -72,35 +68,17 @@ impl Scenario {
         Scenario::from_value(text::parse(text)?)
     }
 
-    /// Like [`Scenario::from_json`], but rejects what a [`Setup`] cannot hold: the commands, fields
-    /// and settings that were added after release 0.7. Later commands are restricted likewise.
-    pub fn parse(text: &str) -> Result<Scenario, BadInput> {
-        let scenario = Scenario::from_json(text)?;
-        match scenario.spec.first_addition() {
-            None => Ok(Scenario { must_fit_setup: true, ..scenario }),
-            Some(Addition { step: None, path }) => Err(too_new(path)),
-            Some(Addition { step: Some(index), path }) => {
-                Err(too_new(path).under(&scenario.path_of(index)))
-            }
-        }
-    }
-
     fn from_value(json: Json) -> Result<Scenario, BadInput> {
         build(labels::read_form(&json)?, json)
-    }
-
-    /// Reads a changed copy of this scenario's JSON.
-    fn reread(&self, json: Json) -> Result<Scenario, BadInput> {
-        Ok(Scenario { must_fit_setup: self.must_fit_setup, ..Scenario::from_value(json)? })
     }
 
     pub fn given(&self) -> usize {
         self.given
     }
 
-    /// Returns whether a step of the spec's script came with the scenario.
-    pub(crate) fn is_given(&self, step: usize) -> bool {
-        self.lines[step] < self.given
+    /// Returns whether an entry of the setup's script came with the scenario.
+    pub(crate) fn is_given(&self, index: usize) -> bool {
+        self.lines[index] < self.given
     }
 
     /// The same, where only the first so many entries of the script came with it.
@@ -109,21 +87,15 @@ impl Scenario {
         self
     }
 
-    /// Returns the scenario as plain data, for [`World::new`](crate::World::new).
-    ///
-    /// # Panics
-    /// If it has something that [`Scenario::parse`] rejects.
+    /// Returns the nodes, settings and script that determine the run.
+    #[doc(hidden)]
     pub fn setup(&self) -> Rc<Setup> {
-        self.spec.to_setup().clone()
-    }
-
-    pub(crate) fn spec(&self) -> Rc<Spec> {
-        self.spec.clone()
+        self.setup.clone()
     }
 
     /// Returns when the run ends.
     pub fn until(&self) -> Instant {
-        self.spec.base.until
+        self.setup.until
     }
 
     /// Returns what is valid but probably unintended, such as two spellings of one zone.
@@ -134,12 +106,6 @@ impl Scenario {
     /// The path of an entry of the setup's script in the JSON, such as `script[3]`.
     pub fn path_of(&self, index: usize) -> String {
         format!("script[{}]", self.lines.get(index).copied().unwrap_or(index))
-    }
-
-    /// Reads one entry without its moment: a command at `at`. An operation without a name gets
-    /// the next free one. Changes nothing.
-    pub fn command(&self, json: &str, at: Instant) -> Result<Entry, BadInput> {
-        self.clone().with(json, at)
     }
 
     /// The scenario with one entry more, when that lets a node join that nobody heard of before:
@@ -154,41 +120,22 @@ impl Scenario {
         longer.append(body.clone(), at);
         let line = self.lines.len();
         let given = self.given;
-        let longer = self.reread(longer.json).map_err(|refusal| refusal.within(line))?;
+        let longer = Scenario::from_value(longer.json).map_err(|refusal| refusal.within(line))?;
         Ok(Some(longer.given_first(given)))
     }
 
-    /// The same, and the entry becomes part of the scenario: of its setup's script, after all that
-    /// happen no later, and of [`Scenario::to_json`].
-    pub fn with(&mut self, json: &str, at: Instant) -> Result<Entry, BadInput> {
-        self.insert(json, at, true)?.to_entry().map_err(too_new)
-    }
-
-    /// Adds an entry, given without `at_ms`, after all that happen no later than `at`. Unlike
-    /// [`Scenario::with`], it also accepts what an [`Entry`] cannot hold.
-    pub fn add(&mut self, json: &str, at: Instant) -> Result<(), BadInput> {
-        self.add_step(json, at).map(drop)
-    }
-
-    pub(crate) fn add_step(&mut self, json: &str, at: Instant) -> Result<Step, BadInput> {
-        self.insert(json, at, self.must_fit_setup)
-    }
-
-    fn insert(&mut self, json: &str, at: Instant, must_fit_setup: bool) -> Result<Step, BadInput> {
-        let checked = |step: Step| match step.to_entry() {
-            Err(path) if must_fit_setup => Err(too_new(path)),
-            _ => Ok(step),
-        };
+    /// Adds an entry, given without `at_ms`, after all that happen no later than `at`, and returns
+    /// it. An operation without a name gets the next free one.
+    pub fn add(&mut self, json: &str, at: Instant) -> Result<Entry, BadInput> {
         let mut body = text::parse(json)?;
         if let Some(longer) = self.with_newcomer(&body, at)? {
             let index = longer.lines.iter().position(|&line| line == self.lines.len());
-            let step = checked(longer.spec.script[index.expect("it was just read")].clone())?;
+            let entry = longer.setup.script[index.expect("it was just read")].clone();
             *self = longer;
-            return Ok(step);
+            return Ok(entry);
         }
         let form = command_form(&body)?;
-        let (step, named) = self.resolve(&form, at)?;
-        let step = checked(step)?;
+        let (entry, named) = self.resolve(&form, at)?;
         if let Some((name, info)) = named {
             if let Some(fields) = body.get_mut(form.word()?) {
                 fields.set("as", name.as_str().into());
@@ -196,12 +143,12 @@ impl Scenario {
             self.ops.insert(name, info);
         }
         self.append(body, at);
-        let mut script = self.spec.script.clone();
+        let mut script = self.setup.script.clone();
         let index = script.partition_point(|other| other.at <= at);
-        script.insert(index, step.clone());
-        self.spec = self.spec.with_script(script);
+        script.insert(index, entry.clone());
+        self.setup = self.setup.with_script(script);
         self.lines.insert(index, self.lines.len());
-        Ok(step)
+        Ok(entry)
     }
 
     /// Forgets what people did later than `at`: whoever acts in the past has another future. What
@@ -222,7 +169,7 @@ impl Scenario {
         }
         // An expect of the past may name an operation of the future that is no more: it goes too.
         loop {
-            match self.reread(json.clone()) {
+            match Scenario::from_value(json.clone()) {
                 Ok(shorter) => return *self = shorter.given_first(given),
                 Err(refusal) => given -= usize::from(remove_entry(&mut json, &refusal) < given),
             }
@@ -261,12 +208,12 @@ impl Scenario {
         text
     }
 
-    fn resolve(&self, form: &AnyEntryForm, at: Instant) -> Result<(Step, Named), BadInput> {
-        let view = self.spec.first_view();
+    fn resolve(&self, form: &EntryForm, at: Instant) -> Result<(Entry, Named), BadInput> {
+        let view = self.setup.view();
         let ring = view.ring();
-        let n = self.spec.base.config.n;
+        let n = self.setup.config.n;
         let mut ops = self.ops.clone();
-        let mut placement = Placement::new(ring, &self.names, self.spec.base.numbering.as_ref());
+        let mut placement = Placement::new(ring, &self.names, self.setup.numbering.as_ref());
         let mut named = None;
         if let Some(key) = script::key_of(form, &self.names, &mut placement, n)? {
             let Some((verb, request)) = form.request() else {
@@ -284,22 +231,16 @@ impl Scenario {
             named = Some((name, info));
         }
         let name = named.as_ref().map(|(name, _)| name.as_str());
-        let action =
-            script::instruction(form, &Resolver { names: &self.names, ops: &ops, n, name })?;
+        let action = script::action(form, &Resolver { names: &self.names, ops: &ops, n, name })?;
         self.newcomers.check(&action, &self.names, (at, self.lines.len()))?;
-        let entry = Step { at, instruction: action };
-        check_workloads(self.spec.script.iter().chain([&entry]))?;
+        let entry = Entry { at, action };
+        check_workloads(self.setup.script.iter().chain([&entry]))?;
         Ok((entry, named))
     }
 }
 
 /// An operation's name, with what the script says of it.
 type Named = Option<(String, OpInfo)>;
-
-fn too_new(path: &str) -> BadInput {
-    let allowed = "it only with Scenario::from_json, Scenario::add and World::from_scenario";
-    BadInput::new(path, "a word that a Setup cannot hold", allowed)
-}
 
 /// Takes out the entry that a refusal is about, and says where it stood.
 fn remove_entry(json: &mut Json, refusal: &BadInput) -> usize {
@@ -315,8 +256,8 @@ fn remove_entry(json: &mut Json, refusal: &BadInput) -> usize {
     }
 }
 
-fn command_form(json: &Json) -> Result<AnyEntryForm, BadInput> {
-    let form: AnyEntryForm = form::read(json)?;
+fn command_form(json: &Json) -> Result<EntryForm, BadInput> {
+    let form: EntryForm = form::read(json)?;
     if let Some(at) = form.at_ms {
         let allowed = "no at_ms, because a command takes effect immediately";
         return Err(BadInput::new("at_ms", plain(at.0), allowed));
@@ -343,6 +284,7 @@ fn build(form: ScenarioForm, json: Json) -> Result<Scenario, BadInput> {
         disk_latency: settings::disk_latency(&form.config),
         service: settings::service(&form.config),
         queue_max: settings::queue_max(&form.config),
+        load_shedding: form.config.load_shedding.unwrap_or(false),
         coordination: settings::coordination(&form.config),
         script: Vec::new(),
         until: Instant::from_ms_f64(form.until_ms.0),
@@ -357,10 +299,7 @@ fn build(form: ScenarioForm, json: Json) -> Result<Scenario, BadInput> {
         let allowed = format!("enough partitions for at least {n} nodes to own one (N is {n})");
         return Err(BadInput::new("config.partitioning.partitions", found, allowed));
     }
-    let written = (0..).map_while(|line| json.get("script")?.element(line));
-    let entries = form.script.0.into_iter().zip(written);
-    let entries = entries.map(|(entry, json)| AnyEntryForm::new(entry, json));
-    let entries = &entries.collect::<Result<Vec<_>, _>>()?;
+    let entries = &form.script.0;
     let moments = moments(entries, setup.until)?;
     let newcomers = Newcomers::read(entries, &moments, &mut names, &mut setup)?;
     few_tokens(&setup)?;
@@ -377,13 +316,13 @@ fn build(form: ScenarioForm, json: Json) -> Result<Scenario, BadInput> {
     let mut script = Vec::with_capacity(entries.len());
     for (line, entry) in entries.iter().enumerate() {
         let name = op_names[line].as_deref();
-        let action = script::instruction(entry, &Resolver { names: &names, ops: &ops, n, name });
+        let action = script::action(entry, &Resolver { names: &names, ops: &ops, n, name });
         let action = action.and_then(|action| {
             newcomers.check(&action, &names, (moments[line], line)).map(|()| action)
         });
         let action = action.map_err(|refusal| refusal.at(line).under("script"))?;
-        script.push((line, Step { at: moments[line], instruction: action }));
-        if entry.workload.is_some() {
+        script.push((line, Entry { at: moments[line], action }));
+        if script.last().and_then(|(_, entry)| entry.command()?.load()).is_some() {
             let few = check_workloads(script.iter().map(|(_, entry)| entry));
             few.map_err(|refusal| refusal.at(line).under("script"))?;
         }
@@ -396,11 +335,10 @@ fn build(form: ScenarioForm, json: Json) -> Result<Scenario, BadInput> {
     }
     script.sort_by_key(|(_, entry)| entry.at);
     let lines = script.iter().map(|(line, _)| *line).collect();
-    let mut spec = Spec::new(setup, script.into_iter().map(|(_, step)| step).collect());
-    spec.load_shedding = form.config.load_shedding.unwrap_or(false);
-    let spec = Rc::new(spec);
+    setup.script = script.into_iter().map(|(_, entry)| entry).collect();
+    let setup = Rc::new(setup);
     let given = entries.len();
-    Ok(Scenario { spec, must_fit_setup: false, names, newcomers, ops, lines, json, given })
+    Ok(Scenario { setup, names, newcomers, ops, lines, json, given })
 }
 
 /// Random tokens have a limit together; nodes that join and leave again count too.
@@ -415,9 +353,9 @@ fn few_tokens(setup: &Setup) -> Result<(), BadInput> {
 }
 
 /// When each entry happens: each has a moment and one action.
-fn moments(entries: &[AnyEntryForm], until: Instant) -> Result<Vec<Instant>, BadInput> {
+fn moments(entries: &[EntryForm], until: Instant) -> Result<Vec<Instant>, BadInput> {
     let moment =
-        |(line, entry): (usize, &AnyEntryForm)| {
+        |(line, entry): (usize, &EntryForm)| {
             let path = format!("script[{line}]");
             entry.word().map_err(|refusal| refusal.under(&path))?;
             let allowed = || format!("a number from 0 to {until} (until_ms)");
@@ -433,7 +371,7 @@ fn moments(entries: &[AnyEntryForm], until: Instant) -> Result<Vec<Instant>, Bad
 }
 
 /// What each request is called: its own name, or the next free p1, g1 and so on.
-fn operation_names(entries: &[AnyEntryForm]) -> Result<Vec<Option<String>>, BadInput> {
+fn operation_names(entries: &[EntryForm]) -> Result<Vec<Option<String>>, BadInput> {
     let mut taken: Map<String, usize> = Map::default();
     for (line, entry) in entries.iter().enumerate() {
         if let Some((verb, RequestForm { name: Some(Text(name)), .. })) = entry.request()
@@ -444,7 +382,7 @@ fn operation_names(entries: &[AnyEntryForm]) -> Result<Vec<Option<String>>, BadI
         }
     }
     let mut next: Map<char, u64> = Map::default();
-    let mut name = |entry: &AnyEntryForm| {
+    let mut name = |entry: &EntryForm| {
         let (_, request) = entry.request()?;
         let next = next.or_insert_with(request.letter, || 1);
         let free = || next_free(request.letter, next, |name| taken.contains_key(name));

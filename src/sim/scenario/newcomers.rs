@@ -4,12 +4,12 @@ use super::format::NODES_MAX;
 use super::tokens::add_newcomer;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
+use crate::sim::command::Action;
 use crate::sim::expect::Predicate;
 use crate::sim::grammar::bad_input::{BadInput, quoted};
 use crate::sim::grammar::names::Names;
 use crate::sim::setup::{Beginning, NodeSetup, Setup};
-use crate::sim::spec::Instruction;
-use crate::sim::verbs::AnyEntryForm;
+use crate::sim::verbs::EntryForm;
 
 /// When an entry happens; what shares a moment happens in the order of the script.
 type When = (Instant, usize);
@@ -25,7 +25,7 @@ pub struct Newcomers {
 impl Newcomers {
     /// Gives each new node of the script a name and a number.
     pub fn read(
-        entries: &[AnyEntryForm],
+        entries: &[EntryForm],
         moments: &[Instant],
         names: &mut Names,
         setup: &mut Setup,
@@ -71,16 +71,11 @@ impl Newcomers {
     }
 
     /// Refuses an action at a time when a node it names has not come yet.
-    pub(crate) fn check(
-        &self,
-        action: &Instruction,
-        names: &Names,
-        now: When,
-    ) -> Result<(), BadInput> {
+    pub(crate) fn check(&self, action: &Action, names: &Names, now: When) -> Result<(), BadInput> {
         let mut named = Vec::new();
         match action {
-            Instruction::Command(command) => named = command.nodes(),
-            Instruction::Expect(predicate) => nodes_asked_for(predicate, &mut named),
+            Action::Command(command) => named = command.nodes(),
+            Action::Expect(predicate) => nodes_asked_for(predicate, &mut named),
         }
         for node in named {
             let since = node.index().checked_sub(self.first).map(|at| self.since[at]);

@@ -8,7 +8,7 @@ use crate::sim::grammar::bad_input::{self, BadInput, joined, listed, quoted};
 use crate::sim::grammar::names::Names;
 use crate::sim::grammar::questions::{
     AskedWord, CounterForm, FigureWord, KeysForm, LatencyForm, OpForm, OutcomeWord, PredicateForm,
-    STATUS_COUNTER, SiblingsForm, VerbWord,
+    SiblingsForm, VerbWord,
 };
 use crate::sim::grammar::resolver::{Ops, key};
 use crate::sim::grammar::scalar::Text;
@@ -27,7 +27,6 @@ pub fn goal(form: &PredicateForm, names: &Names, ops: &Ops, since: &Since) -> Re
 }
 
 fn exactly_one(form: &PredicateForm) -> Result<&'static str, BadInput> {
-    let is_status = form.counter.as_ref().map(|counter| counter.name == STATUS_COUNTER);
     let fields = [
         ("all", form.all.is_some()),
         ("any", form.any.is_some()),
@@ -43,10 +42,10 @@ fn exactly_one(form: &PredicateForm) -> Result<&'static str, BadInput> {
         ("keys", form.keys.is_some()),
         ("kept", form.kept.is_some()),
         ("linearizable", form.linearizable.is_some()),
-        ("counter", is_status == Some(false)),
+        ("counter", form.counter.is_some()),
         ("latency", form.latency.is_some()),
         ("invariants", form.invariants.is_some()),
-        ("status", is_status == Some(true)),
+        ("status", form.status.is_some()),
     ];
     bad_input::exactly_one("predicate", &fields)
 }
@@ -110,6 +109,8 @@ impl Predicates<'_> {
             latency(form)?
         } else if let Some(form) = &form.invariants {
             Predicate::Invariants { ok: form.ok }
+        } else if let Some(is) = form.status {
+            Predicate::Status { is }
         } else {
             Predicate::Converged
         })
@@ -188,7 +189,7 @@ impl Predicates<'_> {
     }
 
     fn counter(&self, form: &CounterForm) -> Resolved {
-        if form.name != STATUS_COUNTER && !Counters::NAMES.contains(&form.name.as_str()) {
+        if !Counters::NAMES.contains(&form.name.as_str()) {
             let allowed = joined(Counters::NAMES, ", ");
             return Err(BadInput::new("name", quoted(&form.name), allowed));
         }

@@ -21,7 +21,7 @@ use crate::sim::grammar::scalar::{
     SEED_MAX, SKEW_MS_MAX, Seed, Shape, SignedMillis, Text, VALUE_BYTES_MAX, Whole,
 };
 use crate::sim::grammar::word::Fixed;
-use crate::sim::verbs::{AnyEntryForm, EntryForm};
+use crate::sim::verbs::EntryForm;
 
 /// A type whose schema is written out here, beside the visitor that it must agree with.
 macro_rules! schema {
@@ -111,7 +111,6 @@ schema! {
             ]
         })
     };
-    impl[] AnyEntryForm, "Entry", |generator| generator.subschema_for::<EntryForm>();
     impl[] Script, "Script", |generator| {
         let entry = generator.subschema_for::<EntryForm>();
         json_schema!({ "type": "array", "items": entry, "maxItems": SCRIPT_MAX })

@@ -11,9 +11,7 @@ use crate::sim::grammar::names::Names;
 use crate::sim::grammar::resolver::Resolver;
 use crate::sim::grammar::scalar::Text;
 use crate::sim::load::{CONTEXTS_MAX, LOADS_MAX};
-use crate::sim::spec::{Instruction, Step};
-use crate::sim::verbs::workload::Workload;
-use crate::sim::verbs::{AnyEntryForm, Command, EntryForm, RequestForm};
+use crate::sim::verbs::{EntryForm, RequestForm};
 
 /// The key of a client's request, with the path of what is wrong with it.
 pub fn key_of(
@@ -55,7 +53,7 @@ fn placed<const LO: usize, const HI: usize>(
 
 /// The action of an entry that holds exactly one.
 pub fn action(entry: &EntryForm, resolver: &Resolver<'_>) -> Result<Action, BadInput> {
-    let verb = entry.action_name()?;
+    let verb = entry.word()?;
     let found = match &entry.expect {
         Some(form) => predicates::resolve(form, resolver.names, resolver.ops)
             .map(|predicate| Action::Expect(Rc::new(predicate))),
@@ -64,28 +62,13 @@ pub fn action(entry: &EntryForm, resolver: &Resolver<'_>) -> Result<Action, BadI
     found.map_err(|refusal| refusal.under(verb))
 }
 
-/// Like [`action`], for an entry that may have added words.
-pub(super) fn instruction(
-    entry: &AnyEntryForm,
-    resolver: &Resolver<'_>,
-) -> Result<Instruction, BadInput> {
-    match entry.word()? {
-        "expect" => action(entry, resolver).map(Instruction::from),
-        word => entry.resolve(resolver).map(Instruction::Command).map_err(|it| it.under(word)),
-    }
-}
-
 /// Refuses more loads than there may be, or loads whose clients have too much to remember.
-pub fn few_loads<'e>(script: impl Iterator<Item = &'e Entry>) -> Result<(), BadInput> {
-    check_workloads(script.cloned().map(Step::from).collect::<Vec<_>>().iter())
-}
-
-pub(super) fn check_workloads<'s>(script: impl Iterator<Item = &'s Step>) -> Result<(), BadInput> {
+pub(super) fn check_workloads<'s>(script: impl Iterator<Item = &'s Entry>) -> Result<(), BadInput> {
     let (mut loads, mut contexts, mut is_shop) = (0, 0, false);
-    for step in script {
-        if let Some(Command::Workload(Workload(plan))) = step.released() {
+    for entry in script {
+        if let Some(plan) = entry.command().and_then(|command| command.load()) {
             loads += 1;
-            is_shop = plan.is_shop();
+            is_shop = plan.is_shop;
             contexts += u64::from(plan.clients) * u64::from(plan.keys);
         }
     }

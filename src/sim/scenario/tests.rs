@@ -7,7 +7,7 @@ use crate::sim::verbs::crash::Crash;
 use crate::sim::verbs::restart::Restart;
 
 fn parse(text: &str) -> Scenario {
-    Scenario::parse(text).unwrap_or_else(|refusal| panic!("{refusal}\n{text}"))
+    Scenario::from_json(text).unwrap_or_else(|refusal| panic!("{refusal}\n{text}"))
 }
 
 fn with_script(script: &str) -> Scenario {
@@ -117,10 +117,10 @@ fn a_key_for_nodes_has_them_all_among_its_first_n() {
 fn a_command_is_written_down_with_its_name_and_reads_back_the_same() {
     let mut scenario = with_script(r#"{ "at_ms": 9, "put": {"key": "k", "value": "a"} }"#);
     let now = Instant::from_ms_f64(1234.567891);
-    let entry = scenario.with(r#"{ "get": {"key": "k", "via": "B"} }"#, now).unwrap();
+    let entry = scenario.add(r#"{ "get": {"key": "k", "via": "B"} }"#, now).unwrap();
     let Command::Get(get) = command_of(&entry) else { panic!("no get") };
     assert_eq!((get.name.as_str(), get.via, entry.at), ("g1", Some(NodeId(1)), now));
-    scenario.with(r#"{ "put": {"key": "k", "value": "b", "context": "g1"} }"#, now).unwrap();
+    scenario.add(r#"{ "put": {"key": "k", "value": "b", "context": "g1"} }"#, now).unwrap();
     let again = parse(&scenario.to_json());
     assert_eq!(again.setup().script, scenario.setup().script);
     assert_eq!(again.setup().until, scenario.setup().until);
@@ -132,7 +132,7 @@ fn a_bad_command_is_refused_by_its_own_path_and_leaves_no_trace() {
     let mut scenario = with_script("");
     let before = scenario.to_json();
     let refused = |scenario: &mut Scenario, json: &str| {
-        scenario.with(json, Instant(5)).unwrap_err().to_string()
+        scenario.add(json, Instant(5)).unwrap_err().to_string()
     };
     assert!(refused(&mut scenario, r#"{"crash":{"node":"Q"}}"#).starts_with("crash.node: found"));
     assert!(refused(&mut scenario, r#"{"at_ms":3,"heal":{}}"#).starts_with("at_ms: found 3"));
@@ -146,8 +146,8 @@ fn whoever_acts_in_the_past_keeps_what_the_scenario_does_later() {
         r#"{ "at_ms": 9, "put": {"key": "k", "value": "a"} }, { "at_ms": 50, "heal": {} }"#,
     );
     let early = r#"{ "expect": { "not": { "outcome": { "op": "later", "is": "ok" } } } }"#;
-    scenario.with(r#"{ "get": {"as": "later", "key": "k"} }"#, Instant::from_ms_f64(60.0)).unwrap();
-    scenario.with(early, Instant::from_ms_f64(10.0)).unwrap();
+    scenario.add(r#"{ "get": {"as": "later", "key": "k"} }"#, Instant::from_ms_f64(60.0)).unwrap();
+    scenario.add(early, Instant::from_ms_f64(10.0)).unwrap();
     scenario.forget_after(Instant::from_ms_f64(20.0));
     assert_eq!(op_names(&scenario), ["p1"]);
     assert_eq!(scenario.setup().script.len(), 2, "what asked about the future is gone as well");
@@ -166,7 +166,7 @@ fn no_damage_to_a_scenario_makes_reading_it_panic() {
         let from = rng.index(text.len());
         let to = (from + rng.index(12)).min(text.len());
         text.replace_range(from..to, splinters[rng.index(splinters.len())]);
-        if let Err(refusal) = Scenario::parse(&text) {
+        if let Err(refusal) = Scenario::from_json(&text) {
             assert!(!refusal.found.is_empty() && !refusal.allowed.is_empty(), "{refusal}");
             refused += 1;
         }
@@ -198,5 +198,5 @@ fn detours_is_checked_and_kept() {
         |detours: &str| format!(r#"{{ "version": 1, "until_ms": 9, "detours": {detours} }}"#);
     let written: serde_json::Value = serde_json::from_str(&parse(&text("true")).to_json()).unwrap();
     assert_eq!(written["detours"], true);
-    assert_eq!(Scenario::parse(&text(r#""yes""#)).unwrap_err().path, "detours");
+    assert_eq!(Scenario::from_json(&text(r#""yes""#)).unwrap_err().path, "detours");
 }

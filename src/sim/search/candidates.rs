@@ -22,7 +22,7 @@ pub fn of(question: &Question, plan: &Plan) -> Vec<Fault> {
     let mut world = question.start.clone();
     world.log_mut().keep();
     world.log_mut().forget_nothing();
-    world.set_spec(plan.setup(question));
+    world.set_setup(plan.setup(question));
     let settled = claim::finish(question, &mut world);
     let events: Vec<&LogEvent> = world.log().since(0).collect();
     let mut faults = Vec::new();
@@ -88,11 +88,11 @@ fn crashes(
     moments: &[Moment],
     faults: &mut Vec<Fault>,
 ) {
-    let setup = question.spec();
+    let setup = question.setup();
     // Otherwise a flush or a queue can change a node without an event in the log.
-    let changes_only_at_events = setup.base.config.write_buffer == 0
-        && setup.base.disk_latency.1 == Span::ZERO
-        && setup.base.service == Span::ZERO;
+    let changes_only_at_events = setup.config.write_buffer == 0
+        && setup.disk_latency.1 == Span::ZERO
+        && setup.service == Span::ZERO;
     // A wipe restarts the node, which sets its timers, so its exact time always matters.
     let can_merge = question.is_pruned && changes_only_at_events && kind == FaultKind::Crash;
     let mut add = |at: Instant, timing: Timing| {
@@ -123,7 +123,7 @@ fn crashes(
 
 /// Returns a time just before each request that comes after the crash.
 fn restart_times(question: &Question, crash: Instant) -> impl Iterator<Item = Instant> {
-    let requests = question.requests.iter().map(|&index| question.spec().script[index].at);
+    let requests = question.requests.iter().map(|&index| question.setup().script[index].at);
     requests.filter(move |&at| at > crash).map(move |at| match at > crash + RESTART_LEAD {
         true => Instant(at.0 - RESTART_LEAD.0),
         false => at,

@@ -31,7 +31,7 @@ pub struct Judgement {
 /// A claim about replies is settled when the last request ends; the others at `until_ms`.
 pub fn finish(question: &Question, world: &mut World) -> Instant {
     const EVENTS_PER_CHECK: u64 = 4;
-    let until = question.spec().base.until;
+    let until = question.setup().until;
     if !question.ends_with_requests() {
         world.run_to(until, u64::MAX);
         return until;
@@ -108,9 +108,9 @@ fn tests(word: ClaimWord, op: &OpRecord, world: &World) -> bool {
 fn entry_stays_up(op: &OpRecord, world: &World) -> bool {
     let Some(via) = op.via else { return false };
     let (mut is_crashed, mut is_paused, mut has_started) = (false, false, false);
-    let end = op.finished.unwrap_or(world.spec().base.until);
-    for entry in world.spec().script.iter().take_while(|entry| entry.at <= end) {
-        let Some(command) = entry.released() else { continue };
+    let end = op.finished.unwrap_or(world.setup().until);
+    for entry in world.setup().script.iter().take_while(|entry| entry.at <= end) {
+        let Some(command) = entry.command() else { continue };
         has_started |= request_of(entry).is_some_and(|(name, _)| name == op.name);
         match (command, command.node() == Some(via)) {
             (Command::Crash(_), true) => (is_crashed, is_paused) = (true, false),

@@ -34,15 +34,15 @@ struct Violation {
 /// # Panics
 /// If the scenario does not replay to the same digest and violation, which is a bug.
 pub fn of(question: &Question, plan: &Plan) -> api::Counterexample {
-    let setup = question.spec();
+    let setup = question.setup();
     let mut world = question.start.clone();
-    world.set_spec(plan.setup_with(question, plan.commands(question)));
+    world.set_setup(plan.setup_with(question, plan.commands(question)));
     world.run_to_end();
     let violation = violation(question, &world);
     let describe = |fault: &Fault| api::SearchFault {
         kind: fault.kind().word(),
         at_ms: fault.at.as_ms_f64(),
-        text: sentence(&setup.base, fault),
+        text: sentence(&setup, fault),
     };
     let faults: Vec<_> = plan.faults.iter().map(describe).collect();
     let requests = routes(question, &world);
@@ -54,11 +54,11 @@ pub fn of(question: &Question, plan: &Plan) -> api::Counterexample {
         fields.retain(|name, _| name != "search" && name != "note");
     }
     // An expect comes before the events of its instant, so a reply at `until_ms` needs a later one.
-    let replay = [setup.base.until, setup.base.until + Span(1)].into_iter().find_map(|end| {
+    let replay = [setup.until, setup.until + Span(1)].into_iter().find_map(|end| {
         scenario["script"] = script(question, plan, &violation, end);
         scenario["until_ms"] = end.as_ms_f64().into();
         let mut replay =
-            World::from_scenario_without_log(&Scenario::from_json(&scenario.to_string()).ok()?);
+            World::without_log(Scenario::from_json(&scenario.to_string()).ok()?.setup());
         replay.run_to_end();
         world.run_to(end, u64::MAX);
         (replay.expects().last()?.ok && replay.digest() == world.digest()).then_some(replay)
@@ -69,14 +69,14 @@ pub fn of(question: &Question, plan: &Plan) -> api::Counterexample {
 }
 
 fn script(question: &Question, plan: &Plan, violation: &Violation, end: Instant) -> Value {
-    let setup = question.spec();
+    let setup = question.setup();
     let commands = plan.commands(question).into_iter();
     let mut lines: Vec<_> =
-        commands.map(|(at, command)| (at, line(&setup.base, at, &command))).collect();
+        commands.map(|(at, command)| (at, line(&setup, at, &command))).collect();
     let written = question.json["script"].as_array().into_iter().flatten();
     for (entry, written) in plan.routed.iter().zip(written) {
         let mut line = written.clone();
-        if let (Some((name, via)), Some(command)) = (request_of(entry), entry.released()) {
+        if let (Some((name, via)), Some(command)) = (request_of(entry), entry.command()) {
             // Default names follow the order of the script, which has changed.
             line[command.verb()]["as"] = name.into();
             if let Some(via) = via {
@@ -129,7 +129,7 @@ fn guide(
 }
 
 fn violation(question: &Question, world: &World) -> Violation {
-    let until = question.spec().base.until;
+    let until = question.setup().until;
     let word = match &question.claim {
         Claim::Predicate(predicate) => {
             let why = world.expects().last().map_or("", |expected| &expected.why);
@@ -254,7 +254,7 @@ fn noun(op: &OpRecord) -> &'static str {
 }
 
 fn entry<'w>(world: &'w World, op: &OpRecord) -> &'w str {
-    op.via.map_or("no node", |via| world.spec().name(via))
+    op.via.map_or("no node", |via| world.setup().name(via))
 }
 
 fn value(version: &Version) -> String {

@@ -5,10 +5,11 @@ use std::rc::Rc;
 use super::question::Question;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
+use crate::sim::command::{Action, Entry};
 use crate::sim::grammar::search::FaultKind;
 use crate::sim::kind::MessageKind;
 use crate::sim::schedule::Envelope;
-use crate::sim::spec::{Instruction, Spec, Step};
+use crate::sim::setup::Setup;
 use crate::sim::verbs::Command;
 use crate::sim::verbs::crash::{Crash, DiskFate};
 use crate::sim::verbs::cut::Cut;
@@ -128,14 +129,14 @@ pub fn sides(side: u8, nodes: usize) -> [Vec<NodeId>; 2] {
 #[derive(Clone, Debug)]
 pub struct Plan {
     /// The script with every entry node chosen, and without the faults.
-    pub(super) routed: Rc<[Step]>,
+    pub(super) routed: Rc<[Entry]>,
     pub faults: Vec<Fault>,
 }
 
 impl Plan {
     /// Returns the plan without faults for a choice of entry nodes, from 0 to `routes()`.
     pub fn route(question: &Question, mut number: u64) -> Plan {
-        let mut script = question.spec().script.clone();
+        let mut script = question.setup().script.clone();
         let count = question.members.len() as u64;
         for index in question.open_requests().rev() {
             route(&mut script[index], question.members[(number % count) as usize]);
@@ -149,7 +150,7 @@ impl Plan {
     }
 
     /// Returns the setup of the plan's run, as far as the claim needs it.
-    pub(super) fn setup(&self, question: &Question) -> Rc<Spec> {
+    pub(super) fn setup(&self, question: &Question) -> Rc<Setup> {
         match question.ends_with_requests() {
             true => self.setup_with(question, self.fault_commands(question)),
             false => self.setup_with(question, self.commands(question)),
@@ -161,15 +162,15 @@ impl Plan {
         &self,
         question: &Question,
         commands: Vec<(Instant, Command)>,
-    ) -> Rc<Spec> {
-        let entry = |(at, command): (Instant, Command)| Step {
+    ) -> Rc<Setup> {
+        let entry = |(at, command): (Instant, Command)| Entry {
             at,
-            instruction: Instruction::Command(Rc::new(command).into()),
+            action: Action::Command(Rc::new(command)),
         };
-        let mut script: Vec<Step> = commands.into_iter().map(entry).collect();
+        let mut script: Vec<Entry> = commands.into_iter().map(entry).collect();
         script.extend_from_slice(&self.routed);
         script.sort_by_key(|entry| entry.at);
-        question.spec().with_script(script)
+        question.setup().with_script(script)
     }
 
     /// Returns the commands that cause the faults, and those that deliver the delayed messages.
@@ -180,10 +181,7 @@ impl Plan {
     }
 
     fn fault_commands(&self, question: &Question) -> Vec<(Instant, Command)> {
-        self.faults
-            .iter()
-            .flat_map(|fault| fault.commands(question.spec().base.nodes.len()))
-            .collect()
+        self.faults.iter().flat_map(|fault| fault.commands(question.setup().nodes.len())).collect()
     }
 
     /// Runs the plan to learn when its last request ends, and delivers the delayed messages then.
@@ -198,9 +196,9 @@ impl Plan {
             return Vec::new();
         }
         let mut world = question.start.clone();
-        world.set_spec(self.setup_with(question, self.fault_commands(question)));
+        world.set_setup(self.setup_with(question, self.fault_commands(question)));
         question.run_requests(&mut world, 1);
-        let end = question.end_of_requests(&world).filter(|&end| end < question.spec().base.until);
+        let end = question.end_of_requests(&world).filter(|&end| end < question.setup().until);
         let deliver = |message: InFlight| {
             let is_alike = |it: &&Envelope| {
                 (it.from, it.to, MessageKind::of(&it.message))
@@ -214,9 +212,8 @@ impl Plan {
     }
 }
 
-fn route(entry: &mut Step, node: NodeId) {
-    let Instruction::Command(command) = &mut entry.instruction else { return };
-    let Some(command) = &mut command.released else { return };
+fn route(entry: &mut Entry, node: NodeId) {
+    let Action::Command(command) = &mut entry.action else { return };
     let via = Some(node);
     let routed = |put: &PutCommand| PutCommand { via, ..put.clone() };
     *command = Rc::new(match &**command {

@@ -6,18 +6,17 @@ use serde_json::{Value, json};
 use super::claim::Claim;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
+use crate::sim::command::Entry;
 use crate::sim::grammar::bad_input::{BadInput, plain, quoted};
 use crate::sim::grammar::form;
 use crate::sim::grammar::search::{ClaimForm, ClaimWord, FaultKind, SearchForm};
 use crate::sim::grammar::word::Word as _;
 use crate::sim::json::Json;
-use crate::sim::log::Log;
 use crate::sim::op::OpRecord;
 use crate::sim::scenario::Scenario;
-use crate::sim::spec::{Spec, Step};
+use crate::sim::setup::Setup;
 use crate::sim::verbs::Command;
 use crate::sim::verbs::delete::Delete;
-use crate::sim::verbs::workload::Workload;
 use crate::sim::world::World;
 
 const NODES_MAX: usize = 6;
@@ -44,7 +43,7 @@ pub struct Options {
 }
 
 pub struct Question {
-    /// The scenario, with its script in the order of `start.spec().script`.
+    /// The scenario, with its script in the order of `start.setup().script`.
     pub json: Value,
     pub claim: Claim,
     pub kinds: Vec<FaultKind>,
@@ -71,25 +70,25 @@ impl Question {
         let form: SearchForm = form::read(&Json::of(&search)).map_err(blame)?;
         let kinds = kinds(&form).map_err(blame)?;
         let runs_max = runs_max(options)?;
-        let until = scenario.spec().base.until;
-        let from = start_time(&form, &scenario.spec()).map_err(blame)?;
+        let until = scenario.setup().until;
+        let from = start_time(&form, &scenario.setup()).map_err(blame)?;
         check_bounds(&scenario, from)?;
         let claim = match form.claim.unwrap_or_default() {
             ClaimForm::Named(word) => Claim::Named(word),
             ClaimForm::Predicate(_) => Claim::Predicate(search["claim"].take()),
         };
-        let mut script = scenario.spec().script.clone();
+        let mut script = scenario.setup().script.clone();
         without_expects(&mut json, &mut script, from);
         if let Claim::Predicate(predicate) = &claim {
-            let entry = scenario.add_step(&json!({ "expect": predicate }).to_string(), until);
+            let entry = scenario.add(&json!({ "expect": predicate }).to_string(), until);
             script.push(entry.map_err(|error| {
                 let path = error.path.replacen("expect", "claim", 1);
                 blame(BadInput::new(&path, error.found.clone(), error.allowed.clone()))
             })?);
         }
-        let setup = scenario.spec().with_script(script);
+        let setup = scenario.setup().with_script(script);
         let requests = requests(&setup, from).collect();
-        let mut start = World::from_spec(setup, Log::new(false));
+        let mut start = World::without_log(setup);
         run_to_just_before(&mut start, from);
         Ok(Question {
             json,
@@ -106,14 +105,14 @@ impl Question {
         })
     }
 
-    pub(super) fn spec(&self) -> &Spec {
-        self.start.spec()
+    pub(super) fn setup(&self) -> &Setup {
+        self.start.setup()
     }
 
     /// The script indices of the requests whose entry node the search chooses.
     pub fn open_requests(&self) -> impl DoubleEndedIterator<Item = usize> {
         let is_open = |&index: &usize| {
-            request_of(&self.spec().script[index]).is_some_and(|(_, via)| via.is_none())
+            request_of(&self.setup().script[index]).is_some_and(|(_, via)| via.is_none())
         };
         self.requests.iter().copied().filter(is_open)
     }
@@ -136,9 +135,9 @@ impl Question {
 
     /// Runs, in steps of `events`, until the last request has ended or the run has. Returns when.
     pub fn run_requests(&self, world: &mut World, events: u64) -> Instant {
-        let until = self.spec().base.until;
+        let until = self.setup().until;
         if let Some(&last) = self.requests.last() {
-            world.run_to(self.spec().script[last].at, u64::MAX);
+            world.run_to(self.setup().script[last].at, u64::MAX);
         }
         loop {
             if let Some(end) = self.end_of_requests(world) {
@@ -197,8 +196,8 @@ impl Options {
 }
 
 /// Returns the name and the entry node of a put, get or delete.
-pub(super) fn request_of(entry: &Step) -> Option<(&str, Option<NodeId>)> {
-    match entry.released()? {
+pub(super) fn request_of(entry: &Entry) -> Option<(&str, Option<NodeId>)> {
+    match entry.command()? {
         Command::Put(put) | Command::Delete(Delete(put)) => Some((&put.name, put.via)),
         Command::Get(get) => Some((&get.name, get.via)),
         _ => None,
@@ -216,7 +215,7 @@ fn as_value(scenario: &Scenario) -> Value {
     serde_json::from_str(&scenario.to_json()).expect("a scenario is written as valid JSON")
 }
 
-fn requests(setup: &Spec, from: Instant) -> impl Iterator<Item = usize> {
+fn requests(setup: &Setup, from: Instant) -> impl Iterator<Item = usize> {
     let script = &setup.script;
     (0..script.len()).filter(move |&i| script[i].at >= from && request_of(&script[i]).is_some())
 }
@@ -243,35 +242,31 @@ fn runs_max(options: &Options) -> Result<u64, BadInput> {
     })
 }
 
-fn start_time(form: &SearchForm, setup: &Spec) -> Result<Instant, BadInput> {
+fn start_time(form: &SearchForm, setup: &Setup) -> Result<Instant, BadInput> {
     let Some(from_ms) = form.from_ms else {
         let first = requests(setup, Instant::ZERO).next().map_or(0, |i| setup.script[i].at.0);
         return Ok(Instant(first.saturating_sub(Span::from_ms(1).0)));
     };
     let from = Instant::from_ms_f64(from_ms.0);
-    if from > setup.base.until {
-        let allowed = format!("a number from 0 to {} (until_ms)", setup.base.until);
+    if from > setup.until {
+        let allowed = format!("a number from 0 to {} (until_ms)", setup.until);
         return Err(BadInput::new("from_ms", plain(from_ms.0), allowed));
     }
     Ok(from)
 }
 
 fn check_bounds(scenario: &Scenario, from: Instant) -> Result<(), BadInput> {
-    let setup = scenario.spec();
-    if setup.base.nodes.len() > NODES_MAX {
-        let found = format!("{} nodes", setup.base.nodes.len());
+    let setup = scenario.setup();
+    if setup.nodes.len() > NODES_MAX {
+        let found = format!("{} nodes", setup.nodes.len());
         return Err(BadInput::new("config.nodes", found, format!("up to {NODES_MAX} in a search")));
     }
-    for (index, step @ Step { at, .. }) in setup.script.iter().enumerate() {
-        let Some(command) = step.released() else { continue };
+    for (index, step @ Entry { at, .. }) in setup.script.iter().enumerate() {
+        let Some(command) = step.command() else { continue };
+        let is_loading = command.load().is_some_and(|load| *at + load.lasts > from);
         let found = match command {
-            Command::Workload(Workload(load)) if *at + load.lasts > from => {
-                if load.is_shop() {
-                    "a shop that is open"
-                } else {
-                    "a workload that ends"
-                }
-            }
+            Command::Shop(_) if is_loading => "a shop that is open",
+            Command::Workload(_) if is_loading => "a workload that ends",
             Command::Join(_) if *at >= from => "a join",
             Command::Leave(_) if *at >= from => "a leave",
             _ => continue,
@@ -286,22 +281,22 @@ fn check_bounds(scenario: &Scenario, from: Instant) -> Result<(), BadInput> {
         let allowed = format!("up to {REQUESTS_MAX}; put the others before search.from_ms");
         return Err(BadInput::new("script", found, allowed));
     }
-    if setup.base.until > from + WINDOW_MAX {
+    if setup.until > from + WINDOW_MAX {
         let allowed = format!(
             "up to {}, which is {WINDOW_MAX} ms after the search starts (search.from_ms)",
             from + WINDOW_MAX
         );
-        return Err(BadInput::new("until_ms", setup.base.until.to_string(), allowed));
+        return Err(BadInput::new("until_ms", setup.until.to_string(), allowed));
     }
     Ok(())
 }
 
 /// Sorts the JSON script like the setup's. From both it removes the expects that faults may break.
-fn without_expects(json: &mut Value, script: &mut Vec<Step>, from: Instant) {
+fn without_expects(json: &mut Value, script: &mut Vec<Entry>, from: Instant) {
     let time = |line: &Value| Instant::from_ms_f64(line["at_ms"].as_f64().unwrap_or_default());
     let mut lines = json["script"].as_array().cloned().unwrap_or_default();
     lines.sort_by_key(time);
-    let stays = |entry: &Step| entry.at < from || entry.command().is_some();
+    let stays = |entry: &Entry| entry.at < from || entry.command().is_some();
     let pairs = lines.into_iter().zip(&*script);
     json["script"] = pairs.filter(|(_, entry)| stays(entry)).map(|(line, _)| line).collect();
     script.retain(stays);

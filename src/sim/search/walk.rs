@@ -59,7 +59,7 @@ pub fn work(question: &Question, cursor: &mut Cursor, job: Job) -> Tally {
     for unit in job.first..job.first + job.units {
         let parent = cursor.plan(question, job.faults.saturating_sub(1) as usize, unit);
         let mut world = question.start.clone();
-        world.set_spec(parent.setup(question));
+        world.set_setup(parent.setup(question));
         let place = |child| Place { faults: job.faults, unit, child };
         if job.faults == 0 {
             if !run(question, world, place(0), &mut tally) {
@@ -71,7 +71,7 @@ pub fn work(question: &Question, cursor: &mut Cursor, job: Job) -> Tally {
         for (child, fault) in (0..).zip(candidates::of(question, &parent)) {
             run_to_just_before(&mut world, fault.at);
             let mut branch = world.clone();
-            branch.set_spec(parent.with(fault).setup(question));
+            branch.set_setup(parent.with(fault).setup(question));
             if !run(question, branch, place(child), &mut tally) {
                 return tally;
             }

@@ -118,7 +118,7 @@ pub const END_CHECKS: &[EndCheck] = &[
             "once settled, even with full records. Not with `suspect_phi`, which errs by design",
         ),
         is_armed: |world| {
-            let is_by_chance = world.spec().base.config.suspect_phi.is_some();
+            let is_by_chance = world.setup().config.suspect_phi.is_some();
             world.counters().suspicions > 0 && !is_by_chance && is_ring_known(world)
         },
         judge: suspicions_end,
@@ -132,7 +132,7 @@ pub const END_CHECKS: &[EndCheck] = &[
         ),
         is_armed: |world| {
             let has_hints = world.counters().hints_stored > 0;
-            world.spec().base.config.hinted_handoff && has_hints && can_agree(world)
+            world.setup().config.hinted_handoff && has_hints && can_agree(world)
         },
         judge: hints_go_home,
     },
@@ -174,7 +174,7 @@ pub const END_CHECKS: &[EndCheck] = &[
             "every Merkle tree equals a tree rebuilt from its records",
             "with `anti_entropy`",
         ),
-        is_armed: |world| world.spec().base.config.anti_entropy,
+        is_armed: |world| world.setup().config.anti_entropy,
         judge: trees_follow,
     },
     EndCheck {
@@ -228,7 +228,7 @@ pub const END_CHECKS: &[EndCheck] = &[
         ),
         is_armed: |world| {
             all_have_compared(world)
-                && world.spec().base.config.suspect_phi.is_none()
+                && world.setup().config.suspect_phi.is_none()
                 && can_agree(world)
         },
         judge: recovery_ends,
@@ -287,14 +287,14 @@ fn needs_forced_removal(world: &World) -> bool {
     };
     let members = world.nodes().filter_map(|node| world.view(node)).filter(|it| it.is_member());
     let mut rings = members.map(|view| view.ring());
-    world.spec().base.config.follows(NeverStartPartitionsEmpty)
+    world.setup().config.follows(NeverStartPartitionsEmpty)
         && counters.disks_lost + counters.disks_rolled_back > 0
         && rings.all(|ring| ring.partitions().any(|it| is_stranded(ring.homes(it))))
 }
 
 /// Whether there was time for each member to compare with each other, one after another, twice.
 fn all_have_compared(world: &World) -> bool {
-    let config = &world.spec().base.config;
+    let config = &world.setup().config;
     let others = world.truth().joined().count() as u64;
     let wanted = config.anti_entropy_interval.0.saturating_mul(2 * others);
     let healed = world.healed_at();
@@ -324,7 +324,7 @@ fn records_have_room(world: &World) -> bool {
 
 /// Every client is answered within its time bound (§5).
 pub fn every_operation_ends(world: &World) -> Result<(), String> {
-    let bound = world.spec().base.config.request_timeout;
+    let bound = world.setup().config.request_timeout;
     for op in world.ops() {
         let taken = op.finished.map(|at| at - op.started);
         match (&op.outcome, taken) {
@@ -347,10 +347,9 @@ const WAYS: u64 = 8;
 
 /// The operations that have to succeed: by then enough nodes are there, and known to be.
 fn asked_again(world: &World) -> impl Iterator<Item = &OpRecord> {
-    let (setup, truth) = (world.spec(), world.truth());
-    let Config { request_timeout, suspect_phi, .. } = *setup.base.config;
-    let slowest =
-        setup.base.network.latency.1.0 + setup.base.disk_latency.1.0 + setup.base.service.0;
+    let (setup, truth) = (world.setup(), world.truth());
+    let Config { request_timeout, suspect_phi, .. } = *setup.config;
+    let slowest = setup.network.latency.1.0 + setup.disk_latency.1.0 + setup.service.0;
     let is_fast = slowest.saturating_mul(WAYS) < request_timeout.0;
     let from = world.healed_at().filter(|_| is_fast && suspect_phi.is_none());
     let members = truth.joined().count();
@@ -384,7 +383,7 @@ pub fn messages_add_up(world: &World) -> Result<(), String> {
 }
 
 fn name(world: &World, node: NodeId) -> &str {
-    world.spec().name(node)
+    world.setup().name(node)
 }
 
 fn suspicions_end(world: &World) -> Result<(), String> {

@@ -44,19 +44,19 @@ fn histories(world: &World) -> impl Iterator<Item = (&Key, Vec<Request>)> {
 }
 
 fn has_settings(world: &World) -> bool {
-    let (setup, config) = (world.spec(), &world.spec().base.config);
-    setup.base.config.is_repair_blocking()
+    let (setup, config) = (world.setup(), &world.setup().config);
+    setup.config.is_repair_blocking()
         && !config.quorum.counts_stand_ins()
         && config.r + config.w > config.n
         && !config.forward_puts
         && config.write_buffer == 0
         && world.counters().clocks_cut == 0
-        && setup.base.nodes.iter().all(|node| node.begins != Beginning::Outsider)
+        && setup.nodes.iter().all(|node| node.begins != Beginning::Outsider)
 }
 
 /// Returns when the run first loses a disk, changes its members, or skews a clock that it trusts.
 fn end_of_guarantee(world: &World) -> Instant {
-    let trusts_clocks = world.spec().base.config.versioning == Versioning::LastWriteWins;
+    let trusts_clocks = world.setup().config.versioning == Versioning::LastWriteWins;
     let ends = |command: &Command| match command {
         Command::Crash(crash) => matches!(crash.disk, DiskFate::Lose | DiskFate::Old),
         Command::Join(_) | Command::Leave(_) => true,
@@ -70,7 +70,7 @@ fn end_of_guarantee(world: &World) -> Instant {
 /// requests must use the ring's own R and W.
 fn has_single_writer(world: &World, key: &Key) -> bool {
     let mut previous = None;
-    let is_sent_once = world.spec().base.coordination == Coordination::Server;
+    let is_sent_once = world.setup().coordination == Coordination::Server;
     world.end_of_workloads(key).is_none()
         && commands(world).all(|(_, command)| match command {
             Command::Get(get) => get.key != *key || get.r.is_none(),
@@ -85,5 +85,5 @@ fn has_single_writer(world: &World, key: &Key) -> bool {
 }
 
 fn commands(world: &World) -> impl Iterator<Item = (Instant, &Command)> {
-    world.spec().script.iter().filter_map(|step| Some((step.at, step.released()?)))
+    world.setup().script.iter().filter_map(|step| Some((step.at, step.command()?)))
 }

@@ -98,7 +98,7 @@ marks! {
 
 /// Lets so many things happen in a world whose log is kept, up to its end, and looks at each.
 pub fn watch(world: &mut World, events_max: u64) -> Reached {
-    let (until, mut watch, mut events) = (world.spec().base.until, Watch::default(), 0);
+    let (until, mut watch, mut events) = (world.setup().until, Watch::default(), 0);
     while events < events_max && !world.run_to(until, 1) {
         events += 1;
         watch.look(world);

@@ -21,7 +21,7 @@ use crate::sim::world::World;
 /// The scenario's world at its end, or after so many events.
 pub fn play(scenario: &Scenario, events_max: u64, is_paranoid: bool) -> World {
     let until = scenario.until();
-    let mut world = World::from_scenario_without_log(scenario);
+    let mut world = World::without_log(scenario.setup());
     if is_paranoid {
         world = world.paranoid();
     }

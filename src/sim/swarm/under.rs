@@ -41,8 +41,8 @@ pub fn text(scenario: &str, seed: u64) -> Result<String, BadInput> {
     // What parses is an object.
     let bare = Scenario::from_json(scenario)?;
     let mut given: Value = serde_json::from_str(scenario).unwrap_or_default();
-    let setup = bare.spec();
-    let mut nodes: Vec<_> = setup.base.nodes.iter().filter(|node| !node.joins_later()).collect();
+    let setup = bare.setup();
+    let mut nodes: Vec<_> = setup.nodes.iter().filter(|node| !node.joins_later()).collect();
     if nodes.len() > NODES_MAX {
         let allowed = format!("at most {NODES_MAX} for fault-injection runs");
         return Err(BadInput::new("config.nodes", nodes.len().to_string(), allowed));
@@ -58,7 +58,7 @@ pub fn text(scenario: &str, seed: u64) -> Result<String, BadInput> {
         }
     }
     let script = draw::script(seed, names, usual);
-    let until_ms = draw::FAULTS_UNTIL_MS as f64 + settle(&setup.base.config).as_ms_f64();
+    let until_ms = draw::FAULTS_UNTIL_MS as f64 + settle(&setup.config).as_ms_f64();
     let config = if config.is_null() { json!({}) } else { config };
     let drawn = json!({
         "version": 1, "title": format!("Fault-injection run, seed {seed}"), "seed": seed,

@@ -57,7 +57,7 @@ pub fn tried_in(
         world = world.paranoid();
     }
     let reached = watch(&mut world, events_max);
-    let is_over = world.now() >= world.spec().base.until;
+    let is_over = world.now() >= world.setup().until;
     // What was watched comes first, in the order of its rules.
     let watched = world.checks().into_iter().take(RULES.len());
     let mut armed: Vec<_> =

@@ -8,7 +8,7 @@ use crate::sim::world::World;
 
 /// Once nothing moves, the homes of each partition are the first N nodes of its walk.
 pub fn homes_are_the_first_of_the_walk(world: &World) -> Result<(), String> {
-    let (ring, n) = (world.ring(), world.spec().base.config.n);
+    let (ring, n) = (world.ring(), world.setup().config.n);
     let is_other = |&partition: &PartitionId| {
         let met = ring.walk(partition).filter(|step| step.skipped.is_none());
         !met.take(n).map(|step| step.node).eq(ring.homes(partition).iter().copied())

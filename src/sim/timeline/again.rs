@@ -63,7 +63,7 @@ impl Timeline {
             .find(is_before)
             .or(self.checkpoints.all().first())?;
         let mut world = past.clone();
-        world.set_spec(self.scenario.spec());
+        world.set_setup(self.scenario.setup());
         world.log_mut().forget_nothing();
         while world.log().next_id() <= last && world.step() {}
         Some(world)
@@ -84,7 +84,7 @@ mod tests {
         let text = r#"{ "version": 1, "seed": "mallard-42", "config": { "nodes": 6 }, "script": [
             { "at_ms": 200, "put": { "key": "cart:ann", "value": "milk", "via": "A" } },
             { "at_ms": 900, "crash": { "node": "B" } } ], "until_ms": 3600000 }"#;
-        let mut timeline = Timeline::new(Scenario::parse(text).expect("the scenario is good"));
+        let mut timeline = Timeline::new(Scenario::from_json(text).expect("the scenario is good"));
         let at = |ms| Instant::ZERO + Span::from_ms(ms);
         timeline.advance(at(60_000), u64::MAX);
         let belief = About::Belief { node: NodeId(0), whom: NodeId(1) };

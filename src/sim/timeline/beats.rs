@@ -12,7 +12,6 @@ use crate::base::time::{Instant, Span};
 use crate::protocol::message::Notice;
 use crate::sim::load::FIRST_NUMBER;
 use crate::sim::log::{Hop, LogEvent, What};
-use crate::sim::verbs::Command;
 use crate::sim::words::{self, captions};
 use crate::sim::world::World;
 
@@ -104,7 +103,7 @@ struct Ahead {
 
 impl Ahead {
     fn new(present: &World) -> Ahead {
-        let setup = present.spec();
+        let setup = present.setup();
         let script_end = setup.script.last().map_or(Instant::ZERO, |entry| entry.at);
         let first = present.log().next_id();
         Ahead {
@@ -112,7 +111,7 @@ impl Ahead {
             began: present.now(),
             first,
             next: first,
-            until: setup.base.until.min(present.now().max(script_end) + REST),
+            until: setup.until.min(present.now().max(script_end) + REST),
             last_event: present.events() + EVENTS_MAX,
         }
     }
@@ -150,13 +149,9 @@ impl Ahead {
     }
 
     fn topic(&self, event: &LogEvent) -> Option<Topic> {
-        if let Some(command) = self.world.log().command(event) {
-            return Some(match command.released.as_deref() {
-                Some(Command::Workload(_)) => Topic::Load,
-                _ => Topic::Fault(event.at),
-            });
-        }
         match &event.what {
+            What::Did(command) if command.load().is_some() => Some(Topic::Load),
+            What::Did(_) => Some(Topic::Fault(event.at)),
             What::Noticed { notice: Notice::Suspects { node, .. }, .. } => {
                 Some(Topic::Belief { whom: *node, is_trusted: false })
             }
@@ -263,9 +258,9 @@ impl Ahead {
             to = self.repeats(topic, at, &mut events);
         }
         if let What::Did(command) = &self.event(opening).what
-            && let Command::Workload(plan) = &**command
+            && let Some(plan) = command.load()
         {
-            to = self.next_act(at).min(at + plan.0.lasts);
+            to = self.next_act(at).min(at + plan.lasts);
         }
         let text = self.text_of(&events, topic);
         let about = self.subject(opening, topic);
@@ -292,7 +287,7 @@ impl Ahead {
 
     /// When the script's next line after this moment acts.
     fn next_act(&self, at: Instant) -> Instant {
-        let script = &self.world.spec().script;
+        let script = &self.world.setup().script;
         let acts = script.iter().filter(|entry| entry.command().is_some());
         acts.map(|entry| entry.at).find(|&other| other > at).unwrap_or(self.until)
     }
@@ -334,7 +329,7 @@ impl Ahead {
         }
         let all = number(events.len());
         if let Topic::Belief { whom, is_trusted } = topic {
-            let name = self.world.spec().name(whom);
+            let name = self.world.setup().name(whom);
             return Some(match is_trusted {
                 true => captions::many_trust(&all, &name),
                 false => captions::many_suspect(&all, &name),
@@ -376,7 +371,7 @@ mod tests {
             "network": {{ "latency_ms": [20, 70] }} }}, "script": [{script}],
             "until_ms": 3600000 }}"#
         );
-        Timeline::new(Scenario::parse(&text).expect("the scenario is good"))
+        Timeline::new(Scenario::from_json(&text).expect("the scenario is good"))
     }
 
     /// All beats up to the run's rest: their sentences, or how their last event is told.
@@ -430,8 +425,9 @@ mod tests {
 
     #[test]
     fn a_step_ends_although_its_repeats_outlast_the_log() {
-        let shop = Scenario::parse(include_str!("../../../tests/fixtures/released/shop-ring.json"))
-            .unwrap();
+        let shop =
+            Scenario::from_json(include_str!("../../../tests/fixtures/released/shop-ring.json"))
+                .unwrap();
         let mut timeline = Timeline::new(shop);
         let cut = r#"{ "cut": { "from": ["A", "B", "C", "D", "E", "F"],
             "to": ["G", "H", "I", "J", "K", "L"] } }"#;

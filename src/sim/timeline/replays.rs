@@ -37,7 +37,7 @@ impl Timeline {
 
     fn copy(&self, world: &World) -> World {
         let mut copy = world.clone();
-        copy.set_spec(self.scenario.spec());
+        copy.set_setup(self.scenario.setup());
         copy
     }
 }

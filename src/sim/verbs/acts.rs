@@ -13,6 +13,8 @@ use crate::sim::verbs::get::GetCommand;
 use crate::sim::verbs::join::JoinCommand;
 use crate::sim::verbs::message::OneMessage;
 use crate::sim::verbs::put::PutCommand;
+use crate::sim::verbs::reconnect::Reconnect;
+use crate::sim::verbs::shop::Shop;
 
 /// What a command can do to a world.
 pub trait Acts {
@@ -27,6 +29,9 @@ pub trait Acts {
     fn skew(&mut self, id: NodeId, nanoseconds: i64);
 
     fn cut(&mut self, from: &[NodeId], to: &[NodeId], one_way: bool);
+
+    /// Ends the network partitions that the command names.
+    fn reconnect(&mut self, command: &Reconnect);
 
     fn clog(&mut self, from: &[NodeId], to: &[NodeId], one_way: bool, lasts: Span);
 
@@ -63,6 +68,12 @@ pub trait Acts {
     fn get(&mut self, get: &GetCommand);
 
     fn begin_load(&mut self, plan: Rc<LoadPlan>);
+
+    /// Starts the shoppers, who replace any earlier ones.
+    fn begin_shop(&mut self, shop: &Shop);
+
+    /// Sets the mean time between two visits to the latest shop. `None` stops the visits.
+    fn set_traffic(&mut self, mean: Option<Span>);
 
     fn pause(&mut self, id: NodeId);
 

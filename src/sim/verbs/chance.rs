@@ -37,7 +37,8 @@ mod tests {
     fn digests(line: &str) -> [u64; 2] {
         let load = r#"{ "at_ms": 100, "workload": { "clients": 3, "keys": 5, "for_ms": 4000 } }"#;
         let script = format!(r#"{{ "version": 1, "script": [{load}{line}], "until_ms": 5000 }}"#);
-        let mut world = World::new(Scenario::parse(&script).expect("a good scenario").setup());
+        let mut world =
+            World::from_scenario(&Scenario::from_json(&script).expect("a good scenario"));
         [1_999.0, 5_000.0].map(|ms| {
             world.run_to(Instant::from_ms_f64(ms), u64::MAX);
             world.digest()

@@ -1,5 +1,6 @@
 //! `clog`: what is sent between some nodes is held for a while.
 
+use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::base::prose::duration;
 use crate::base::time::Span;
@@ -56,6 +57,10 @@ impl Verb for Clog {
             true => format!("Messages from {from} to {to} are held up for {lasts}."),
             false => format!("Messages from {from} to {to}, and back, are held up for {lasts}."),
         }
+    }
+
+    fn action_kind(&self) -> Option<ActionKind> {
+        Some(ActionKind::Clog)
     }
 
     fn others(&self, named: &mut Vec<NodeId>) {

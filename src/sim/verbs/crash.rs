@@ -1,5 +1,6 @@
 //! `crash`: a process dies, and perhaps its disk with it.
 
+use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::form::object;
@@ -64,6 +65,14 @@ impl Verb for Crash {
                 format!("{node} crashed, and its disk was restored from the last backup.")
             }
         }
+    }
+
+    fn action_kind(&self) -> Option<ActionKind> {
+        Some(match self.disk {
+            DiskFate::Keep | DiskFate::Torn => ActionKind::Kill,
+            DiskFate::Lose => ActionKind::Erase,
+            DiskFate::Old => ActionKind::Restore,
+        })
     }
 
     fn node(&self) -> Option<NodeId> {

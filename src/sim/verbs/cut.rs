@@ -1,5 +1,6 @@
 //! `cut`: nothing passes between two groups of nodes, or one way only.
 
+use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::form::object;
@@ -45,6 +46,10 @@ impl Verb for Cut {
             true => format!("A one-way network partition blocks messages from {from} to {to}."),
             false => format!("A network partition separates {from} from {to}."),
         }
+    }
+
+    fn action_kind(&self) -> Option<ActionKind> {
+        Some(ActionKind::Cut)
     }
 
     fn others(&self, named: &mut Vec<NodeId>) {

@@ -1,5 +1,6 @@
 //! `disk`: from here on a node's disk is well, full, failing or slow.
 
+use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::sim::disk::Health;
 use crate::sim::grammar::bad_input::BadInput;
@@ -48,6 +49,15 @@ impl Verb for Disk {
             Health::Failing => format!("{node}'s disk is failing: its next write will fail."),
             Health::Slow => format!("{node}'s disk is now slow."),
         }
+    }
+
+    fn action_kind(&self) -> Option<ActionKind> {
+        Some(match self.is {
+            Health::Well => ActionKind::RepairDisk,
+            Health::Full => ActionKind::FullDisk,
+            Health::Failing => ActionKind::FailingDisk,
+            Health::Slow => ActionKind::SlowDisk,
+        })
     }
 
     fn node(&self) -> Option<NodeId> {

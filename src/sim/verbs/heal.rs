@@ -1,6 +1,7 @@
 //! `heal`: ends cuts, clogs, loss and duplication, slowness, pauses, skew and bad disks, lets go
 //! what is held, and restarts the crashed.
 
+use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::questions::Nothing;
@@ -26,6 +27,10 @@ impl Verb for Heal {
 
     fn tell(&self, _: &impl Named) -> String {
         "All faults were healed.".into()
+    }
+
+    fn action_kind(&self) -> Option<ActionKind> {
+        Some(ActionKind::Heal)
     }
 
     fn silences(&self, _: NodeId, _: Option<NodeId>) -> bool {

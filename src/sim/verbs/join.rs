@@ -1,5 +1,6 @@
 //! `join`: a node is to belong to the ring.
 
+use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::data::view::WEIGHT_ONE;
 use crate::sim::grammar::bad_input::{BadInput, quoted};
@@ -70,6 +71,10 @@ impl Verb for JoinCommand {
             }
             None => format!("An administrator asks {node} to join the ring."),
         }
+    }
+
+    fn action_kind(&self) -> Option<ActionKind> {
+        Some(ActionKind::Join)
     }
 
     fn node(&self) -> Option<NodeId> {

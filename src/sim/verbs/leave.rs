@@ -1,5 +1,6 @@
 //! `leave`: a node is to belong to the ring no more.
 
+use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::resolver::Resolver;
@@ -25,6 +26,10 @@ impl Verb for Leave {
 
     fn tell(&self, ring: &impl Named) -> String {
         format!("An administrator removes {} from the ring.", ring.name(self.node))
+    }
+
+    fn action_kind(&self) -> Option<ActionKind> {
+        Some(ActionKind::Leave)
     }
 
     fn node(&self) -> Option<NodeId> {

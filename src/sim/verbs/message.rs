@@ -1,5 +1,6 @@
 //! `message`: one message that is on its way is dropped, held, delivered now or doubled.
 
+use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::form::object;
@@ -78,6 +79,13 @@ impl Verb for OneMessage {
         }
     }
 
+    fn action_kind(&self) -> Option<ActionKind> {
+        match self.act {
+            HandWord::Drop | HandWord::Hold => Some(ActionKind::Message),
+            HandWord::Deliver | HandWord::Duplicate => None,
+        }
+    }
+
     fn others(&self, named: &mut Vec<NodeId>) {
         named.extend([self.from, self.to]);
     }
@@ -116,7 +124,7 @@ mod tests {
                     "network": {{ "latency_ms": [5, 5] }} }},
                 "script": [{script}] }}"#
         );
-        let mut world = World::new(Scenario::parse(&text).expect("a good scenario").setup());
+        let mut world = World::from_scenario(&Scenario::from_json(&text).expect("a good scenario"));
         world.run_to(Instant::from_ms_f64(ms), u64::MAX);
         world
     }

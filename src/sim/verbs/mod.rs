@@ -2,10 +2,9 @@
 //! the sentence that people read, and what it breaks for longer than its moment.
 //!
 //! The table below lists them. The format with its schema, the sentences, the lane of faults and
-//! the page read it. A new command is a file, and a row under `added`.
+//! the page read it. A new command is a file, and a row in that table.
 
 pub mod acts;
-mod added;
 pub mod backup;
 pub mod chance;
 pub mod clog;
@@ -21,28 +20,28 @@ pub mod message;
 pub mod network;
 pub mod pause;
 pub mod put;
-pub(crate) mod reconnect;
+pub mod reconnect;
 pub mod restart;
 pub mod resume;
-pub(crate) mod shop;
+pub mod shop;
 pub mod skew;
 pub mod slow;
-mod traffic;
+pub mod traffic;
 pub mod workload;
 
+use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::base::prose::list;
 use crate::base::time::Span;
 use crate::sim::grammar::bad_input::{self, BadInput};
-use crate::sim::grammar::form::{self, object};
+use crate::sim::grammar::form::object;
 use crate::sim::grammar::positions::PositionForm;
 use crate::sim::grammar::questions::PredicateForm;
 use crate::sim::grammar::resolver::Resolver;
 use crate::sim::grammar::terms::{KeyText, Moment, Name};
-use crate::sim::json::Json;
+use crate::sim::load::LoadPlan;
 use crate::sim::network::{Network, NetworkChange};
 use crate::sim::verbs::acts::Acts;
-pub(crate) use added::{AddedActs, AddedVerb, AnyCommand, AnyEntryForm};
 
 /// What a command has to know of a ring before it can tell of itself.
 pub trait Named {
@@ -78,6 +77,17 @@ pub trait Verb: Sized {
 
     /// Other nodes that it names.
     fn others(&self, _named: &mut Vec<NodeId>) {}
+
+    /// Returns its kind in the list of a run's actions. Without one, it appears only in the log,
+    /// and [`Verb::change`] is not called.
+    fn action_kind(&self) -> Option<ActionKind> {
+        None
+    }
+
+    /// Returns the load that it starts.
+    fn load(&self) -> Option<&LoadPlan> {
+        None
+    }
 
     /// What it breaks for longer than its moment, and what of that it ends.
     fn change(&self, _ring: &impl Named, _changes: &mut Vec<Change>) {}
@@ -116,13 +126,7 @@ pub enum Change {
 pub type Kind = (&'static str, Option<NodeId>);
 
 macro_rules! verbs {
-    (
-        released { $($(#[$doc:meta])* $verb:ident => $kind:ident($type:ty),)+ }
-        added { $($new:ident => $new_kind:ident($new_type:ty),)* }
-        extended { $($extended:tt)* }
-    ) => {
-        added::added! { new [$($new)*] $($new => $new_kind($new_type),)* $($extended)* }
-
+    ($($(#[$doc:meta])* $verb:ident => $kind:ident($type:ty),)+) => {
         /// What people and the nemesis do. Each is data, so that it replays.
         #[derive(Debug, PartialEq)]
         pub enum Command { $($kind($type)),+ }
@@ -138,32 +142,17 @@ macro_rules! verbs {
                 at_ms: Option<Moment> = default,
                 $($(#[$doc])* $verb: Option<Box<<$type as Verb>::Form>> = default,)+
                 expect: Option<Box<PredicateForm>> = default,
-            } + {
-                shop: shop::ShopForm => workload by shop::store,
-                $($new: <$new_type as AddedVerb>::Form,)*
             }
         }
 
         impl EntryForm {
-            /// What the entry asks for. Refuses one that asks for nothing, or for two things.
-            pub fn exactly_one(&self) -> Result<&'static str, BadInput> {
-                self.action_name().map(|name| if name == "shop" { "workload" } else { name })
-            }
-
-            /// Like [`EntryForm::exactly_one`], but returns the name in the JSON, not the field's.
-            pub(crate) fn action_name(&self) -> Result<&'static str, BadInput> {
-                bad_input::exactly_one("action", &self.words(&[]))
-            }
-
-            /// Returns each word that an entry may have, `added` among them, and whether it does.
-            fn words(&self, added: &[(&'static str, bool)]) -> Vec<(&'static str, bool)> {
-                let is_shop = self.workload.as_deref().is_some_and(shop::is_shop);
-                let is_given = |name, is_set| is_set && !(is_shop && name == "workload");
-                let released = [
-                    $((stringify!($verb), is_given(stringify!($verb), self.$verb.is_some())),)+
-                    ("shop", is_shop),
+            /// Returns the name of the entry's command, or `expect`. Fails unless it has exactly one.
+            pub fn word(&self) -> Result<&'static str, BadInput> {
+                let words = [
+                    $((stringify!($verb), self.$verb.is_some()),)+
+                    ("expect", self.expect.is_some()),
                 ];
-                [&released, added, &[("expect", self.expect.is_some())]].concat()
+                bad_input::exactly_one("action", &words)
             }
 
             /// The request that it is, with its verb.
@@ -201,8 +190,19 @@ macro_rules! verbs {
                 match self { $(Command::$kind(it) => it.node()),+ }
             }
 
-            pub fn others(&self, named: &mut Vec<NodeId>) {
-                match self { $(Command::$kind(it) => it.others(named)),+ }
+            /// Returns every node that it names.
+            pub fn nodes(&self) -> Vec<NodeId> {
+                let mut nodes = Vec::from_iter(self.node());
+                match self { $(Command::$kind(it) => it.others(&mut nodes)),+ }
+                nodes
+            }
+
+            pub fn action_kind(&self) -> Option<ActionKind> {
+                match self { $(Command::$kind(it) => it.action_kind()),+ }
+            }
+
+            pub fn load(&self) -> Option<&LoadPlan> {
+                match self { $(Command::$kind(it) => it.load()),+ }
             }
 
             pub fn change(&self, ring: &impl Named, changes: &mut Vec<Change>) {
@@ -225,44 +225,36 @@ macro_rules! verbs {
 }
 
 verbs! {
-    // The variants of the public `Command`. This list is closed.
-    released {
-        put => Put(put::PutCommand),
-        get => Get(get::GetCommand),
-        delete => Delete(delete::Delete),
-        join => Join(join::JoinCommand),
-        /// Removes a node from the ring. Its partitions move to the other members.
-        leave => Leave(leave::Leave),
-        crash => Crash(crash::Crash),
-        /// Restarts a crashed node from its disk.
-        restart => Restart(restart::Restart),
-        /// Backs up a node's disk, for a later `crash` with `"disk": "old"`.
-        backup => Backup(backup::Backup),
-        disk => Disk(disk::Disk),
-        /// Freezes a node. Its incoming messages queue up until `resume`.
-        pause => Pause(pause::Pause),
-        /// Resumes a paused node.
-        resume => Resume(resume::Resume),
-        slow => Slow(slow::Slow),
-        skew => Skew(skew::Skew),
-        cut => Cut(cut::Cut),
-        clog => Clog(clog::Clog),
-        /// Ends all faults and restarts all crashed nodes. Its value is `{}`.
-        heal => Heal(heal::Heal),
-        network => Network(NetworkChange),
-        workload => Workload(workload::Workload),
-        /// Reseeds the run with this word. The same word at the same time gives the same run.
-        chance => Chance(chance::Chance),
-        message => Message(message::OneMessage),
-    }
-    added {
-        reconnect => Reconnect(reconnect::Reconnect),
-        traffic => Traffic(traffic::Traffic),
-    }
-    // Released commands that have gained fields.
-    extended {
-        shop => ShopOptions(shop::ShopOptions),
-    }
+    put => Put(put::PutCommand),
+    get => Get(get::GetCommand),
+    delete => Delete(delete::Delete),
+    join => Join(join::JoinCommand),
+    /// Removes a node from the ring. Its partitions move to the other members.
+    leave => Leave(leave::Leave),
+    crash => Crash(crash::Crash),
+    /// Restarts a crashed node from its disk.
+    restart => Restart(restart::Restart),
+    /// Backs up a node's disk, for a later `crash` with `"disk": "old"`.
+    backup => Backup(backup::Backup),
+    disk => Disk(disk::Disk),
+    /// Freezes a node. Its incoming messages queue up until `resume`.
+    pause => Pause(pause::Pause),
+    /// Resumes a paused node.
+    resume => Resume(resume::Resume),
+    slow => Slow(slow::Slow),
+    skew => Skew(skew::Skew),
+    cut => Cut(cut::Cut),
+    clog => Clog(clog::Clog),
+    /// Ends all faults and restarts all crashed nodes. Its value is `{}`.
+    heal => Heal(heal::Heal),
+    network => Network(NetworkChange),
+    workload => Workload(workload::Workload),
+    /// Reseeds the run with this word. The same word at the same time gives the same run.
+    chance => Chance(chance::Chance),
+    message => Message(message::OneMessage),
+    shop => Shop(shop::Shop),
+    reconnect => Reconnect(reconnect::Reconnect),
+    traffic => Traffic(traffic::Traffic),
 }
 
 object! {

@@ -1,5 +1,6 @@
 //! `network`: latency, loss, duplication and damage from here on.
 
+use crate::api::actions::ActionKind;
 use crate::base::rng::Probability;
 use crate::base::time::Span;
 use crate::sim::grammar::bad_input::{BadInput, plain};
@@ -81,6 +82,10 @@ impl Verb for NetworkChange {
 
     fn tell(&self, _: &impl Named) -> String {
         "Network conditions changed.".into()
+    }
+
+    fn action_kind(&self) -> Option<ActionKind> {
+        Some(ActionKind::Latency)
     }
 
     /// What differs from the scenario's own network is a trouble.

@@ -1,5 +1,6 @@
 //! `pause`: a node handles nothing until it is resumed; what arrives waits.
 
+use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::resolver::Resolver;
@@ -27,6 +28,10 @@ impl Verb for Pause {
 
     fn tell(&self, ring: &impl Named) -> String {
         format!("{} is paused, so its incoming messages queue up.", ring.name(self.node))
+    }
+
+    fn action_kind(&self) -> Option<ActionKind> {
+        Some(ActionKind::Pause)
     }
 
     fn node(&self) -> Option<NodeId> {

@@ -1,11 +1,12 @@
 //! `reconnect`: ends network partitions, and no other fault.
 
+use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::form::object;
 use crate::sim::grammar::resolver::Resolver;
 use crate::sim::grammar::terms::Name;
-use crate::sim::verbs::{AddedActs, AddedVerb, Named, names};
+use crate::sim::verbs::{Acts, Named, Verb, names};
 
 object! {
     /// Ends network partitions, and no other fault. `{}` ends all of them.
@@ -17,7 +18,7 @@ object! {
 }
 
 #[derive(Clone, Debug, PartialEq)]
-pub(crate) struct Reconnect {
+pub struct Reconnect {
     side: Option<Vec<NodeId>>,
 }
 
@@ -33,23 +34,19 @@ pub(crate) fn is_same_set(one: &[NodeId], other: &[NodeId]) -> bool {
     one.len() == other.len() && (one == other || one.iter().all(|node| other.contains(node)))
 }
 
-impl AddedVerb for Reconnect {
+impl Verb for Reconnect {
     type Form = ReconnectForm;
 
-    fn path(&self) -> &'static str {
-        "reconnect"
-    }
-
-    fn read(form: &ReconnectForm, script: &Resolver<'_>) -> Result<Option<Reconnect>, BadInput> {
+    fn read(form: &ReconnectForm, script: &Resolver<'_>) -> Result<Reconnect, BadInput> {
         if form.nodes.as_ref().is_some_and(Vec::is_empty) {
             let allowed = "at least one node, or no list to end all partitions";
             return Err(BadInput::new("nodes", "an empty list", allowed));
         }
         let side = form.nodes.as_ref().map(|nodes| script.names.find_all(nodes)).transpose();
-        Ok(Some(Reconnect { side: side.map_err(|error| error.under("nodes"))? }))
+        Ok(Reconnect { side: side.map_err(|error| error.under("nodes"))? })
     }
 
-    fn act(&self, world: &mut impl AddedActs) {
+    fn act(&self, world: &mut impl Acts, _: u64) {
         world.reconnect(self);
     }
 
@@ -60,7 +57,11 @@ impl AddedVerb for Reconnect {
         }
     }
 
-    fn nodes(&self) -> &[NodeId] {
-        self.side.as_deref().unwrap_or_default()
+    fn action_kind(&self) -> Option<ActionKind> {
+        Some(ActionKind::Reconnect)
+    }
+
+    fn others(&self, named: &mut Vec<NodeId>) {
+        named.extend(self.side.iter().flatten());
     }
 }

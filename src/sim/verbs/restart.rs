@@ -1,5 +1,6 @@
 //! `restart`: a crashed node starts again with what its disk holds.
 
+use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::resolver::Resolver;
@@ -27,6 +28,10 @@ impl Verb for Restart {
 
     fn tell(&self, ring: &impl Named) -> String {
         format!("{} restarted.", ring.name(self.node))
+    }
+
+    fn action_kind(&self) -> Option<ActionKind> {
+        Some(ActionKind::Restart)
     }
 
     fn node(&self) -> Option<NodeId> {

@@ -1,5 +1,6 @@
 //! `resume`: a paused node goes on with what has waited.
 
+use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::resolver::Resolver;
@@ -27,6 +28,10 @@ impl Verb for Resume {
 
     fn tell(&self, ring: &impl Named) -> String {
         format!("{} resumed.", ring.name(self.node))
+    }
+
+    fn action_kind(&self) -> Option<ActionKind> {
+        Some(ActionKind::Resume)
     }
 
     fn node(&self) -> Option<NodeId> {

@@ -1,5 +1,6 @@
 //! `skew`: a node's clock on the wall is moved. Its timers do not notice.
 
+use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::base::prose::duration;
 use crate::base::time::Span;
@@ -43,6 +44,10 @@ impl Verb for Skew {
         let way = if self.nanoseconds < 0 { "back" } else { "forward" };
         let time = duration(Span(self.nanoseconds.unsigned_abs()));
         format!("{}'s wall clock jumped {way} by {time}.", ring.name(self.node))
+    }
+
+    fn action_kind(&self) -> Option<ActionKind> {
+        Some(ActionKind::Skew)
     }
 
     fn node(&self) -> Option<NodeId> {

@@ -1,5 +1,6 @@
 //! `slow`: everything a node does takes so many times as long.
 
+use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::sim::grammar::bad_input::{BadInput, plain};
 use crate::sim::grammar::form::object;
@@ -42,6 +43,10 @@ impl Verb for Slow {
             "1" => format!("{node} runs at normal speed."),
             factor => format!("{node} now takes {factor} times as long to do anything."),
         }
+    }
+
+    fn action_kind(&self) -> Option<ActionKind> {
+        Some(ActionKind::Slow)
     }
 
     fn node(&self) -> Option<NodeId> {

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::base::prose::{count, duration};
 use crate::base::rng::Probability;
@@ -11,7 +12,7 @@ use crate::sim::grammar::form::object;
 use crate::sim::grammar::resolver::Resolver;
 use crate::sim::grammar::scalar::{Between, Factor, Fraction, Whole, spans};
 use crate::sim::grammar::terms::{Exponent, Interval, Name};
-use crate::sim::load::{CLIENTS_MAX, KEYS_MAX, LoadPlan, Pace, SHOP_VALUE_BYTES};
+use crate::sim::load::{CLIENTS_MAX, KEYS_MAX, LoadPlan, Pace};
 use crate::sim::verbs::{Acts, Named, Verb};
 
 const VALUE_BYTES_MAX: u64 = 65_536;
@@ -73,7 +74,7 @@ impl Verb for Workload {
                 "only one of them, because clients do not wait at a fixed request rate",
             );
         }
-        if is_cart && form.value_bytes.is_some_and(|given| given.0 != u64::from(SHOP_VALUE_BYTES)) {
+        if is_cart && form.value_bytes.is_some() {
             return refused(
                 "value_bytes",
                 "a size",
@@ -106,6 +107,7 @@ impl Verb for Workload {
             value_bytes: form.value_bytes.map_or(VALUE_BYTES, |given| given.0 as u32),
             via: script.via(&form.via)?,
             is_cart,
+            is_shop: false,
             reads_back,
         })))
     }
@@ -116,18 +118,20 @@ impl Verb for Workload {
 
     fn tell(&self, _: &impl Named) -> String {
         let LoadPlan { clients, keys, lasts, pace, .. } = &*self.0;
-        if self.0.is_shop() {
-            return match *lasts {
-                Span::ZERO => "The shoppers stop.".into(),
-                _ => format!("Shoppers start to use {}.", count(keys, "cart")),
-            };
-        }
         let pace = match pace {
             Pace::Open { mean } => format!(", one request every {} on average", duration(*mean)),
             Pace::Closed { .. } => String::new(),
         };
         let (clients, keys) = (count(clients, "client"), count(keys, "key"));
         format!("A workload of {} starts: {clients}, {keys}{pace}.", duration(*lasts))
+    }
+
+    fn action_kind(&self) -> Option<ActionKind> {
+        Some(ActionKind::Workload)
+    }
+
+    fn load(&self) -> Option<&LoadPlan> {
+        Some(&self.0)
     }
 
     fn others(&self, named: &mut Vec<NodeId>) {

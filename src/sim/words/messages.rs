@@ -8,7 +8,7 @@ use crate::sim::world::World;
 /// Returns a noun phrase for the message.
 pub fn describe(world: &World, hop: &Hop) -> String {
     let key = hop.key.as_ref().map_or_else(String::new, |key| format!("{key:?}"));
-    let owner = hop.hint_for.map_or("", |node| world.spec().name(node));
+    let owner = hop.hint_for.map_or("", |node| world.setup().name(node));
     match hop.kind {
         MessageKind::HandoffAnswer | MessageKind::TransferAnswer | MessageKind::MendAnswer
             if hop.is_refusal =>

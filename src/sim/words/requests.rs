@@ -14,7 +14,7 @@ const VALUE_CHARS_MAX: usize = 40;
 pub fn request(world: &World, op: &OpRecord) -> String {
     let client = op.client.as_deref().unwrap_or("A client");
     let key = format!("{:?}", op.key);
-    let via = op.via.map_or_else(String::new, |via| format!(" via {}", world.spec().name(via)));
+    let via = op.via.map_or_else(String::new, |via| format!(" via {}", world.setup().name(via)));
     let context = match &op.context_of {
         Some(name) => {
             let kind = world.op(name).map_or("request", |earlier| noun(earlier.kind));
@@ -63,8 +63,8 @@ fn read(request: &dyn Display, op: &OpRecord) -> String {
 
 /// Mentions a fallback node only if its acknowledgement was one of the W that formed the quorum.
 fn write(world: &World, request: &dyn Display, op: &OpRecord) -> String {
-    let name = |node: NodeId| world.spec().name(node).to_owned();
-    let quorum = op.quorum(world.spec().base.config.quorum);
+    let name = |node: NodeId| world.setup().name(node).to_owned();
+    let quorum = op.quorum(world.setup().config.quorum);
     let (fallbacks, replicas): (Vec<_>, Vec<_>) =
         quorum.iter().filter_map(|one| Some((name(one.node), name(one.stands_in_for?)))).unzip();
     if fallbacks.is_empty() {

@@ -87,7 +87,7 @@ pub fn evaluate(predicate: &Predicate, world: &World) -> (bool, String) {
             None => (true, "every acknowledged write is still stored".into()),
             Some((key, _)) => (false, format!("no node stores an acknowledged write of {key:?}")),
         },
-        Predicate::Counter { equals, .. } if predicate.is_about_status() => status(world, *equals),
+        Predicate::Status { is } => status(world, *is),
         Predicate::Counter { name, since, at_least, at_most, equals } => {
             counter(world, (name, *since), [*at_least, *at_most, *equals])
         }
@@ -102,19 +102,19 @@ pub fn evaluate(predicate: &Predicate, world: &World) -> (bool, String) {
     }
 }
 
-fn status(world: &World, wanted: Option<u64>) -> (bool, String) {
+fn status(world: &World, wanted: StatusWord) -> (bool, String) {
     let RingHealth { status, keys, hints, .. } = world.health().health;
     let found = match status {
         HealthStatus::Healthy => StatusWord::Healthy,
         HealthStatus::Degraded => StatusWord::Degraded,
         HealthStatus::Recovering | HealthStatus::Unknown => StatusWord::Recovering,
     };
-    let wanted = wanted.and_then(|number| StatusWord::WORDS.get(number as usize)).unwrap_or(&"");
+    let wanted = wanted.word();
     let short = prose::count(keys.hinted + keys.under_replicated + keys.offline, "key");
     let (found, hints) = (found.word(), prose::count(hints, "hint"));
     let why =
         format!("the ring is {found} ({short} short of a replica, {hints}), expected {wanted}");
-    (found == *wanted, why)
+    (found == wanted, why)
 }
 
 fn linearizable(world: &World, key: &Key) -> (Option<bool>, String) {
@@ -257,7 +257,7 @@ fn hints(
         for (meant_for, key, _) in world.hints(holder) {
             if target.is_none_or(|target| target == meant_for) {
                 found += 1;
-                let (at, to) = (world.spec().name(holder), world.spec().name(meant_for));
+                let (at, to) = (world.setup().name(holder), world.setup().name(meant_for));
                 places.push(format!("{key:?} for {to} at {at}"));
             }
         }
@@ -291,13 +291,13 @@ fn members(world: &World, node: Option<NodeId>, wanted: &[NodeId]) -> (bool, Str
     for believer in &believers {
         let found = Roster::new(world.members(*believer));
         if found != wanted {
-            let name = world.spec().name(*believer);
+            let name = world.setup().name(*believer);
             let found = named(world, found.nodes().iter().copied());
             return (false, format!("{name} lists the members {found}, expected {wanted_text}"));
         }
     }
     let who = match node {
-        Some(node) => world.spec().name(node).to_owned(),
+        Some(node) => world.setup().name(node).to_owned(),
         None => format!("each of {} live nodes", believers.len()),
     };
     (true, format!("{who} lists the members {wanted_text}"))
@@ -307,7 +307,7 @@ fn suspects(world: &World, node: NodeId, whom: NodeId, wanted: bool) -> (bool, S
     let suspected = world.suspects(node);
     let found = suspected.contains(&whom);
     let verb = if found { "suspects" } else { "does not suspect" };
-    let (node, whom) = (world.spec().name(node), world.spec().name(whom));
+    let (node, whom) = (world.setup().name(node), world.setup().name(whom));
     let all = named(world, suspected.into_iter());
     (found == wanted, format!("{node} {verb} {whom} (it suspects: {all})"))
 }
@@ -324,7 +324,7 @@ fn keys(world: &World, node: Option<NodeId>, bounds: [Option<u64>; 2]) -> (bool,
         let found = world.replicas(holder).len() as u64;
         holds &= at_least.is_none_or(|low| found >= low);
         holds &= at_most.is_none_or(|high| found <= high);
-        why.push(format!("{} {found}", world.spec().name(holder)));
+        why.push(format!("{} {found}", world.setup().name(holder)));
     }
     (holds, format!("keys: {}", shortened(&why)))
 }
@@ -395,7 +395,7 @@ fn live_nodes(world: &World) -> impl Iterator<Item = NodeId> + '_ {
 }
 
 fn named(world: &World, nodes: impl Iterator<Item = NodeId>) -> String {
-    let mut names: Vec<String> = nodes.map(|node| world.spec().name(node).to_owned()).collect();
+    let mut names: Vec<String> = nodes.map(|node| world.setup().name(node).to_owned()).collect();
     names.sort_unstable();
     if names.is_empty() { "none".into() } else { shortened(&names) }
 }

@@ -21,7 +21,7 @@ pub(super) struct ChangedShop {
 
 impl World {
     pub(super) fn change_traffic(&mut self, mean: Option<Span>) {
-        let Some(mut index) = self.loads.all.iter().rposition(|it| it.plan.is_shop()) else {
+        let Some(mut index) = self.loads.all.iter().rposition(|it| it.plan.is_shop) else {
             return self.find_nothing("There is no shop, so the traffic does not change.".into());
         };
         let mut plan = LoadPlan::clone(&self.loads.all[index].plan);
@@ -64,7 +64,7 @@ impl World {
     pub(super) fn schedule_fill(&mut self, load: usize) {
         if let Some(until) = &mut self.prefill_until {
             // A read and a write fit into this time on any network that the timeout suits.
-            *until = self.now + self.setup.base.config.replica_timeout;
+            *until = self.now + self.setup.config.replica_timeout;
             return self.schedule_arrival(load, shop::FILL_INTERVAL);
         }
         self.schedule_arrival(load, self.fill_interval(load));
@@ -75,7 +75,6 @@ impl World {
         if !self.setup.load_shedding && self.choices.balancers.away(load).is_none() {
             return shop::FILL_INTERVAL;
         }
-        Span(self.setup.base.service.0 * FILL_INPUTS / self.node_count() as u64)
-            .max(shop::FILL_INTERVAL)
+        Span(self.setup.service.0 * FILL_INPUTS / self.node_count() as u64).max(shop::FILL_INTERVAL)
     }
 }

@@ -14,7 +14,7 @@ use crate::sim::machine::MachineState;
 use crate::sim::op::{OpKind, Outcome};
 use crate::sim::oracle::availability::{Placement, Situation};
 use crate::sim::setup::Coordination;
-use crate::sim::verbs::{AnyCommand, Command};
+use crate::sim::verbs::Command;
 use crate::sim::world::World;
 
 /// Bounds the cost of a request in a large ring. Fallback nodes beyond these are not considered.
@@ -55,11 +55,8 @@ impl World {
 
     /// Starts to follow a request, just before its first node receives it.
     pub(super) fn follow_request(&mut self, op: usize, via: NodeId, is_chosen: bool) {
-        let may_ask_another = is_chosen && self.setup.base.coordination != Coordination::Server;
-        if !IS_ENABLED
-            || self.seen.is_blind
-            || may_ask_another
-            || self.setup.base.service != Span::ZERO
+        let may_ask_another = is_chosen && self.setup.coordination != Coordination::Server;
+        if !IS_ENABLED || self.seen.is_blind || may_ask_another || self.setup.service != Span::ZERO
         {
             return;
         }
@@ -76,7 +73,7 @@ impl World {
         let situation = Situation {
             is_read: record.kind == OpKind::Get,
             need: record.need as usize,
-            is_repair_blocking: self.setup.base.config.is_repair_blocking(),
+            is_repair_blocking: self.setup.config.is_repair_blocking(),
             suspected: all().filter(|&node| view.is_suspected(node)).collect(),
             reachable: all().filter(|&node| !view.is_suspected(node)).collect(),
             down: all().collect(),
@@ -117,10 +114,9 @@ impl World {
 
         let network = self.links.now();
         // A node may wait for the flush that is under way, and then for its own.
-        let hop =
-            network.latency.1.0 + network.between_zones.0 + 2 * self.setup.base.disk_latency.1.0;
+        let hop = network.latency.1.0 + network.between_zones.0 + 2 * self.setup.disk_latency.1.0;
         let round_trips =
-            path.len() + usize::from(*is_read && self.setup.base.config.is_repair_blocking());
+            path.len() + usize::from(*is_read && self.setup.config.is_repair_blocking());
         let transit = Span(hop * (2 * round_trips as u64 + 1));
         let is_stable =
             agrees(coordinator) && self.fallbacks(coordinator, key) == situation.fallbacks;
@@ -136,7 +132,7 @@ impl World {
         machine.is_up()
             && machine.slowness <= 1.0
             && machine.disk.health == Health::Well
-            && !machine.disk.is_flushing_at(self.now + self.setup.base.disk_latency.1)
+            && !machine.disk.is_flushing_at(self.now + self.setup.disk_latency.1)
             && self.view(node).is_some_and(|view| view.is_member())
     }
 
@@ -145,8 +141,8 @@ impl World {
         self.is_healthy(one) && self.is_healthy(other) && is_open(one, other) && is_open(other, one)
     }
 
-    pub(super) fn follow_command(&mut self, command: &AnyCommand) {
-        let is_message = matches!(command.released.as_deref(), Some(Command::Message(_)));
+    pub(super) fn follow_command(&mut self, command: &Command) {
+        let is_message = matches!(command, Command::Message(_));
         let mut open = std::mem::take(&mut self.seen.open_requests);
         open.retain_mut(|request| !is_message && self.sample(request));
         self.seen.open_requests = open;
@@ -200,7 +196,7 @@ impl World {
         if !self.sample(&mut request) {
             return;
         }
-        let (record, config) = (&self.seen.ops[op], &self.setup.base.config);
+        let (record, config) = (&self.seen.ops[op], &self.setup.config);
         let situation = &request.situation;
         let (is_kept, expected) = if situation.must_succeed(config) {
             (record.outcome == Outcome::Ok, "enough nodes were reachable")
@@ -210,7 +206,7 @@ impl World {
             && situation.is_hopeless(config)
         {
             // Even a refusal waits for the coordinator's earlier writes.
-            let is_prompt = (self.now - record.started).0 <= 2 * self.setup.base.disk_latency.1.0;
+            let is_prompt = (self.now - record.started).0 <= 2 * self.setup.disk_latency.1.0;
             let is_refused = matches!(record.outcome, Outcome::Refused(_));
             (is_refused && is_prompt, "its coordinator knew that too few nodes were up")
         } else {

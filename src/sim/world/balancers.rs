@@ -84,13 +84,13 @@ impl World {
                 && !machine.knows(node)
                 && !self.links.is_cut(node, other)
         };
-        node.index() >= self.setup.base.present() && self.open_nodes().any(is_unaware)
+        node.index() >= self.setup.present() && self.open_nodes().any(is_unaware)
     }
 
     fn pools(&self) -> Pools {
-        let present = self.setup.base.present();
+        let present = self.setup.present();
         let mut nodes = Vec::from_iter(self.nodes().map(|node| Candidate {
-            zone: &self.setup.base.nodes[node.index()].zone,
+            zone: &self.setup.nodes[node.index()].zone,
             is_founder: node.index() < present,
             is_member: self.truth().has_joined(node),
             is_ready: false,

@@ -31,7 +31,7 @@ impl World {
         let reader = context.as_ref().ok().and_then(|(_, reader)| *reader);
         let is_chosen = put.via.is_none();
         let via = put.via.or_else(|| self.entry_for(CROWD, &put.key, Wish::Write(reader)));
-        let need = put.w.unwrap_or(self.setup.base.config.w as u32);
+        let need = put.w.unwrap_or(self.setup.config.w as u32);
         let kind = if put.content.is_tombstone { OpKind::Delete } else { OpKind::Put };
         let op = self.begin_op(OpRecord {
             via,
@@ -57,7 +57,7 @@ impl World {
     pub(super) fn start_get(&mut self, get: &GetCommand) {
         let is_chosen = get.via.is_none();
         let via = get.via.or_else(|| self.entry_for(CROWD, &get.key, Wish::Read));
-        let need = get.r.unwrap_or(self.setup.base.config.r as u32);
+        let need = get.r.unwrap_or(self.setup.config.r as u32);
         let record =
             OpRecord::begun(get.name.clone(), OpKind::Get, get.key.clone(), need, self.now);
         let op = self.begin_op(OpRecord { via, client: get.client.clone(), ..record });
@@ -97,7 +97,7 @@ impl World {
             return self.finish(op, Outcome::Refused(why), asked);
         }
         // One nanosecond past the time bound, so that the node's own word on it comes first.
-        let deadline = self.now + self.setup.base.config.request_timeout + Span(1);
+        let deadline = self.now + self.setup.config.request_timeout + Span(1);
         self.schedule.at(deadline, Event::ClientTimeout { op });
         if is_chosen {
             self.remember_choice(CROWD, op as u64, via, &request);
@@ -136,7 +136,7 @@ impl World {
         let was_up = machine.is_up() && machine.up_since <= started;
         // Where work takes time, the node heard of the request later than it was asked; so it did
         // where its client had asked another before.
-        let is_free = self.setup.base.service == Span::ZERO && machine.disk.is_idle();
+        let is_free = self.setup.service == Span::ZERO && machine.disk.is_idle();
         let is_free = is_free && !self.choices.has_asked_elsewhere(request);
         let (moment, name) = (self.moment(), self.setup.name(via));
         if let Some(oracle) = self.seen.oracle() {
@@ -187,7 +187,7 @@ impl World {
                         let [via, from] = [via, coordinator].map(|node| self.setup.name(node));
                         format!("{via} never got the result from {from}")
                     }
-                    _ => of_failure(failure, &self.setup.base.config),
+                    _ => of_failure(failure, &self.setup.config),
                 };
                 let outcome = match failure.is_definite() {
                     true => Outcome::Refused(why),

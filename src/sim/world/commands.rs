@@ -9,8 +9,10 @@ use crate::data::view::{Member, merged};
 use crate::protocol::message::{Admin, Input, Newcomer};
 use crate::sim::disk::Health;
 use crate::sim::load::LoadPlan;
+use crate::sim::log::What;
 use crate::sim::machine::{Machine, MachineState};
 use crate::sim::network::{Cut, NetworkChange};
+use crate::sim::verbs::Command;
 use crate::sim::verbs::acts::Acts;
 use crate::sim::verbs::crash::DiskFate;
 use crate::sim::verbs::get::GetCommand;
@@ -18,27 +20,22 @@ use crate::sim::verbs::join::JoinCommand;
 use crate::sim::verbs::message::OneMessage;
 use crate::sim::verbs::put::PutCommand;
 use crate::sim::verbs::reconnect::Reconnect;
-use crate::sim::verbs::{AddedActs, AnyCommand};
+use crate::sim::verbs::shop::Shop;
 use crate::sim::world::World;
 
 impl World {
-    pub(super) fn command(&mut self, command: &AnyCommand) {
-        if command.released.as_ref().is_some_and(|it| it.is_request()) {
-            return self.apply(command, 0);
+    pub(super) fn command(&mut self, command: &Rc<Command>) {
+        if command.is_request() {
+            return command.act(self, 0);
         }
-        let did = self.seen.log.add_command(self.now, command, &self.setup.base);
+        let did = self.seen.log.add(self.now, None, || What::Did(command.clone()));
         self.monitor_command(command);
-        self.apply(command, did);
+        command.act(self, did);
         if self.has_open_requests() {
             self.follow_command(command);
         }
         self.check();
         self.check_health_after_command();
-    }
-
-    fn apply(&mut self, command: &AnyCommand, event: u64) {
-        command.released.iter().for_each(|it| it.act(self, event));
-        command.added.iter().for_each(|it| it.act(self));
     }
 
     /// What the views say together, when one of them is lost: what it alone knew, or had not yet
@@ -54,35 +51,14 @@ impl World {
     }
 
     pub(super) fn newcomer(&self, join: &JoinCommand) -> Rc<Newcomer> {
-        let setup = &self.setup.base.nodes[join.node.index()];
+        let setup = &self.setup.nodes[join.node.index()];
         Rc::new(Newcomer {
             node: join.node,
             weight: join.weight,
             zone: setup.zone.as_str().into(),
             name: setup.name.as_str().into(),
-            address: self.setup.base.address(join.node),
+            address: self.setup.address(join.node),
         })
-    }
-}
-
-impl AddedActs for World {
-    fn reconnect(&mut self, command: &Reconnect) {
-        if !self.links.reconnect(|from, to| command.ends(from, to)) {
-            self.find_nothing("There is no such network partition, so nothing changes.".into());
-        }
-        self.choices.balancers.invalidate();
-    }
-
-    fn place_shoppers(&mut self, away: Probability) {
-        self.choices.balancers.place(self.loads.all.len() - 1, away);
-    }
-
-    fn prefill_carts(&mut self) {
-        self.prefill_until = Some(self.now);
-    }
-
-    fn set_traffic(&mut self, mean: Option<Span>) {
-        self.change_traffic(mean);
     }
 }
 
@@ -112,6 +88,13 @@ impl Acts for World {
         self.choices.balancers.invalidate();
     }
 
+    fn reconnect(&mut self, command: &Reconnect) {
+        if !self.links.reconnect(|from, to| command.ends(from, to)) {
+            self.find_nothing("There is no such network partition, so nothing changes.".into());
+        }
+        self.choices.balancers.invalidate();
+    }
+
     fn clog(&mut self, from: &[NodeId], to: &[NodeId], one_way: bool, lasts: Span) {
         let link = Cut::between(self.machines.len(), from, to, one_way);
         self.links.clog(link, self.now, self.now + lasts);
@@ -122,7 +105,7 @@ impl Acts for World {
     }
 
     fn draw_anew(&mut self, word: &str) {
-        let chance = format!("{}\0{word}\0{}", self.setup.base.seed, self.now.0);
+        let chance = format!("{}\0{word}\0{}", self.setup.seed, self.now.0);
         let stream = |purpose: &str| Rng::stream(&chance, purpose);
         self.links.draw_anew(stream("network"), stream("damage"));
         self.client_rng = stream("clients");
@@ -179,8 +162,8 @@ impl Acts for World {
             self.machines.push(Machine::new());
         }
         // A new seed is known to whoever starts from here on.
-        if self.setup.base.nodes[node.index()].seed_node && !self.seeds.contains(&node) {
-            self.seeds = self.setup.base.seeds(self.machines.len());
+        if self.setup.nodes[node.index()].seed_node && !self.seeds.contains(&node) {
+            self.seeds = self.setup.seeds(self.machines.len());
         }
         if matches!(self.machine_state(node), MachineState::Crashed | MachineState::Left) {
             self.boot(node);
@@ -229,10 +212,22 @@ impl Acts for World {
     }
 
     fn begin_load(&mut self, plan: Rc<LoadPlan>) {
-        if plan.is_shop() {
-            self.prefill_until = None;
-        }
         self.start_load(plan);
+    }
+
+    fn begin_shop(&mut self, shop: &Shop) {
+        self.prefill_until = None;
+        self.start_load(shop.plan.clone());
+        if let Some(away) = shop.away {
+            self.choices.balancers.place(self.loads.all.len() - 1, Probability::from_f64(away));
+        }
+        if shop.prefill {
+            self.prefill_until = Some(self.now);
+        }
+    }
+
+    fn set_traffic(&mut self, mean: Option<Span>) {
+        self.change_traffic(mean);
     }
 
     fn pause(&mut self, id: NodeId) {

@@ -92,7 +92,7 @@ impl Choices {
 impl World {
     /// The node that a client asks about a key, where nobody says which.
     pub(super) fn entry_for(&mut self, client: ClientId, key: &Key, wish: Wish) -> Option<NodeId> {
-        let chosen = match self.setup.base.coordination {
+        let chosen = match self.setup.coordination {
             Coordination::Server => None,
             Coordination::Client { .. } => self.chosen(client, key, wish),
         };
@@ -153,7 +153,7 @@ impl World {
         node: NodeId,
         op: &Op,
     ) {
-        let is_own = matches!(self.setup.base.coordination, Coordination::Client { .. });
+        let is_own = matches!(self.setup.coordination, Coordination::Client { .. });
         let has_view = |(library, _): (&mut Library, &mut Rng)| library.view().is_some();
         if is_own && self.choices.of(&mut self.loads, client).is_some_and(has_view) {
             let choice = Choice { client, node, op: op.clone(), tries: 1 };
@@ -231,14 +231,14 @@ impl World {
 
     /// The script's clients know the ring from the beginning on.
     pub(super) fn begin_polls(&mut self) {
-        if matches!(self.setup.base.coordination, Coordination::Client { .. }) {
+        if matches!(self.setup.coordination, Coordination::Client { .. }) {
             self.schedule.at(self.now, Event::Poll { client: CROWD });
         }
     }
 
     /// The clients of a load that begins ask for their first view, not all at once.
     pub(super) fn begin_load_polls(&mut self, place: usize) {
-        if !matches!(self.setup.base.coordination, Coordination::Client { .. }) {
+        if !matches!(self.setup.coordination, Coordination::Client { .. }) {
             return;
         }
         let load = &self.loads.all[place];
@@ -251,7 +251,7 @@ impl World {
 
     /// The client's poll is due. Its first decides on the phase of all that follow.
     pub(super) fn poll_is_due(&mut self, client: ClientId) {
-        let Coordination::Client { poll } = self.setup.base.coordination else { return };
+        let Coordination::Client { poll } = self.setup.coordination else { return };
         let now = self.now;
         let Some((library, rng)) = self.choices.of(&mut self.loads, client) else { return };
         let is_first = library.view().is_none();
@@ -268,7 +268,7 @@ impl World {
     /// The client has noticed that its view may be stale: it asks at once, the node that showed it
     /// or any other, unless it is asking already.
     fn refresh(&mut self, client: ClientId, from: Option<NodeId>, why: Staleness, cause: u64) {
-        let (now, timeout) = (self.now, self.setup.base.config.request_timeout);
+        let (now, timeout) = (self.now, self.setup.config.request_timeout);
         let library = self.choices.of(&mut self.loads, client);
         if library.is_none_or(|(library, _)| library.is_polling(now, timeout)) {
             return;

@@ -74,7 +74,7 @@ impl World {
             + seen.load.carts.values().map(|watch| watch.bytes()).sum::<usize>();
 
         // The replicas of a key share its versions.
-        let n = self.setup.base.config.n.min(nodes);
+        let n = self.setup.config.n.min(nodes);
         let records = disks.flat_map(|disk| disk.records.values());
         let stored = Shared::of(records.map(|it| record_bytes(it) / n), writes * n as u64);
         let clients = self.loads.all.iter().flat_map(|load| &load.clients);

@@ -51,7 +51,7 @@ impl World {
             self.under_way().filter(is_meant).map(|envelope| envelope.id).collect();
         ids.sort_unstable();
         let Some(&id) = ids.get(which.nth - 1) else {
-            return self.find_nothing(format!("No {} is in flight.", which.told(&self.setup.base)));
+            return self.find_nothing(format!("No {} is in flight.", which.told(&*self.setup)));
         };
         match which.act {
             HandWord::Drop => {

@@ -37,7 +37,7 @@ impl World {
     pub(super) fn start_load(&mut self, plan: Rc<LoadPlan>) {
         let index = self.loads.begin(plan.clone(), &self.chance, self.now);
         let load = &mut self.loads.all[index];
-        if plan.is_shop() {
+        if plan.is_shop {
             self.seen.load.course.begin_with_width(self.now, shop::CHART_SLICE);
             self.seen.load.period = self.seen.load.period.map(|(began, _)| (began, self.now));
         }
@@ -188,7 +188,7 @@ impl World {
         if !self.seen.log.is_kept() {
             return self.note(None, || What::Asked { op: number });
         }
-        let config = &self.setup.base.config;
+        let config = &self.setup.config;
         let (key, need, value) = match op {
             Op::Get { key, .. } => (key, config.r, None),
             Op::Put(put) => (&put.key, config.w, Some(put.content.value.to_vec())),
@@ -220,7 +220,7 @@ impl World {
 
     /// One nanosecond past the time bound, so that the node's own word on it comes first.
     fn patience_of(&self, started: Instant) -> Instant {
-        started + self.setup.base.config.request_timeout + Span(1)
+        started + self.setup.config.request_timeout + Span(1)
     }
 
     /// The clients that have waited long enough give up.
@@ -254,7 +254,7 @@ impl World {
         }
         let outcome = match &*reply.reply {
             Reply::Failed(failure) => {
-                let why = of_failure(failure, &self.setup.base.config);
+                let why = of_failure(failure, &self.setup.config);
                 match failure.is_definite() {
                     true => Outcome::Refused(why),
                     false => Outcome::Timeout(why),
@@ -358,7 +358,7 @@ impl World {
                     let watch = stats.carts.or_insert_with(key.clone(), Default::default);
                     watch.on_done(change, flight.started, self.now);
                 }
-                let w = self.setup.base.config.w;
+                let w = self.setup.config.w;
                 let record = self.seen.load.record(number as usize);
                 let copies = record.map_or(w, |record| record.copies(*coordinator));
                 self.see_acknowledged(&key, flight.started, version, copies);
@@ -372,7 +372,7 @@ impl World {
                     let is_there = siblings.as_ref().is_some_and(|found| found.survives(own));
                     stats.own_writes_missed += u64::from(!is_there);
                 }
-                let (r, siblings) = (self.setup.base.config.r, siblings.as_ref());
+                let (r, siblings) = (self.setup.config.r, siblings.as_ref());
                 self.see_got(&key, flight.started, r, siblings, context);
                 if is_cart { self.see_cart(flight, versions, is_stale) } else { Vec::new() }
             }
@@ -383,12 +383,12 @@ impl World {
     /// Counts what came back and what is gone of a cart. Of a stale read nothing is said.
     fn see_cart(&mut self, flight: &Flight, versions: &[Version], is_stale: bool) -> Vec<String> {
         let load = &self.loads.all[flight.load];
-        let only_looks = load.plan.is_shop() && flight.errand == Errand::Plain;
+        let only_looks = load.plan.is_shop && flight.errand == Errand::Plain;
         let items = if only_looks { Vec::new() } else { cart::merged(versions) };
         if is_stale {
             return items;
         }
-        let (returned, lost) = if load.plan.is_shop() {
+        let (returned, lost) = if load.plan.is_shop {
             (self.count_returned(flight.key as usize, versions, flight.started), 0)
         } else {
             let watch = self.seen.load.carts.get_mut(load.keys.key(flight.key));
@@ -408,7 +408,7 @@ impl World {
         let is_placed = self.choices.balancers.away(read.load).is_some();
         let node = read.via.filter(|_| is_placed);
         let sender = Sender { load: read.load, client: read.client, node };
-        if load.plan.is_shop() {
+        if load.plan.is_shop {
             // What a read has found must not shift the arrivals of later shoppers.
             shop::change(&mut items, if is_placed { &mut self.client_rng } else { &mut load.rng });
             let value = cart::value(&items);

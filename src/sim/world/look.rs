@@ -25,7 +25,7 @@ use crate::sim::op::OpRecord;
 use crate::sim::oracle::conduct::Conduct;
 use crate::sim::oracle::{Check, CheckClass};
 use crate::sim::schedule::Envelope;
-use crate::sim::spec::Spec;
+use crate::sim::setup::Setup;
 use crate::sim::world::{Expected, World};
 
 /// A message that never arrived, for the eye.
@@ -45,13 +45,15 @@ pub struct LostMessage {
 const LOST_MAX: usize = 64;
 
 impl World {
-    pub(crate) fn spec(&self) -> &Rc<Spec> {
+    /// Returns the nodes, settings and script that determine the run.
+    #[doc(hidden)]
+    pub fn setup(&self) -> &Rc<Setup> {
         &self.setup
     }
 
     /// Returns the settings of the nodes.
     pub fn config(&self) -> &Config {
-        &self.setup.base.config
+        &self.setup.config
     }
 
     /// Returns the name that the scenario gives to a node.
@@ -274,7 +276,7 @@ impl World {
     /// What a message takes longer because it goes to another zone.
     pub(super) fn distance(&self, from: NodeId, to: NodeId) -> Span {
         let distance = self.links.now().between_zones;
-        let zone = |node: NodeId| &self.setup.base.nodes[node.index()].zone;
+        let zone = |node: NodeId| &self.setup.nodes[node.index()].zone;
         if distance != Span::ZERO && zone(from) != zone(to) { distance } else { Span::ZERO }
     }
 

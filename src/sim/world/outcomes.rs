@@ -69,7 +69,7 @@ impl World {
 
     /// Returns whether the run is a shop, and the key belongs to none of its workloads.
     pub(crate) fn is_visitors_key(&self, key: &Key) -> bool {
-        self.loads.all.iter().any(|load| load.plan.is_shop())
+        self.loads.all.iter().any(|load| load.plan.is_shop)
             && !self.loads.all.iter().any(|load| load.keys.contains(key))
     }
 
@@ -137,7 +137,7 @@ impl World {
         let (mut is_stale, mut is_after_loss, mut is_plain) = (false, false, false);
         let outcome = match reply {
             Some(reply @ Reply::Got { siblings, context }) => {
-                let (key, versioning) = (&context.key, self.setup.base.config.versioning);
+                let (key, versioning) = (&context.key, self.setup.config.versioning);
                 let newest = self.seen.oracle.owed().of_key(key);
                 let writes = match &pending {
                     // A write stays due although another has superseded it during the read.

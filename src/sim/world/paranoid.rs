@@ -75,7 +75,7 @@ impl World {
         let sent = Frame { ring: RingId::default(), from, to, message: message.clone() };
         wire::encode(&sent, packet).expect("it was encoded when it was sent");
         // A stream of its own: what happens must be the same without paranoia.
-        let mut rng = Rng::stream(&self.setup.base.seed, &format!("damaged bytes {id}"));
+        let mut rng = Rng::stream(&self.setup.seed, &format!("damaged bytes {id}"));
         match rng.index(3) {
             0 => packet.truncate(rng.index(packet.len())),
             _ => {
@@ -127,7 +127,7 @@ impl World {
         rest.iter().take(1).for_each(|write| journal::append(write, &mut bytes));
         // A stream of its own: what happens must be the same without paranoia.
         let purpose = format!("torn bytes {} {}", id.0, self.events);
-        let mut rng = Rng::stream(&self.setup.base.seed, &purpose);
+        let mut rng = Rng::stream(&self.setup.seed, &purpose);
         bytes.truncate(kept + rng.index((bytes.len() - kept).max(1)));
         match journal::read(&bytes, ring, id) {
             Ok(read) if read.kept == kept => Some(read.stored),

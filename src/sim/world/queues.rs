@@ -13,7 +13,7 @@ use crate::sim::world::World;
 impl World {
     /// Hands an input to a node, or lets it wait.
     pub(super) fn input(&mut self, id: NodeId, input: Input, cause: u64) {
-        let is_instant = self.setup.base.service == Span::ZERO || matches!(input, Input::Admin(_));
+        let is_instant = self.setup.service == Span::ZERO || matches!(input, Input::Admin(_));
         match self.machines[id.index()].state {
             MachineState::Crashed | MachineState::Left => {}
             MachineState::Up if is_instant => self.give(id, input, cause),
@@ -23,12 +23,12 @@ impl World {
 
     /// Whether what comes to a machine is handled in the same moment.
     pub(super) fn is_instant(&self, id: NodeId) -> bool {
-        self.machines[id.index()].is_up() && self.setup.base.service == Span::ZERO
+        self.machines[id.index()].is_up() && self.setup.service == Span::ZERO
     }
 
     /// Whether one message more would find no room.
     pub(super) fn is_queue_full(&self, id: NodeId) -> bool {
-        !self.is_instant(id) && self.machines[id.index()].inbox.len() >= self.setup.base.queue_max
+        !self.is_instant(id) && self.machines[id.index()].inbox.len() >= self.setup.queue_max
     }
 
     pub(super) fn line_up(&mut self, id: NodeId, input: Input, cause: u64) {
@@ -52,7 +52,7 @@ impl World {
         if self.prefill_until.is_some_and(|until| self.now < until) {
             return Span::ZERO;
         }
-        Span((self.setup.base.service.0 as f64 * self.machines[id.index()].slowness) as u64)
+        Span((self.setup.service.0 as f64 * self.machines[id.index()].slowness) as u64)
     }
 
     /// Begins with the first input that waits, when the machine is not at work already.
@@ -105,7 +105,7 @@ impl World {
         self.machines[id.index()].wake_at = None;
         self.go_on_writing(id);
         self.switch_off_if_gone(id);
-        while self.setup.base.service == Span::ZERO
+        while self.setup.service == Span::ZERO
             && let Some(waiting) = self.machines[id.index()].inbox.pop_front()
         {
             self.input(id, waiting.input, waiting.cause);

@@ -13,12 +13,13 @@ use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::data::version::Record;
+use crate::sim::command::Action;
 use crate::sim::expect::Predicate;
 use crate::sim::history::{REQUESTS_MAX, Request, Stamp, Value};
 use crate::sim::kind::MessageKind;
 use crate::sim::load::FIRST_NUMBER;
 use crate::sim::log::{Hop, Log, What};
-use crate::sim::spec::{Instruction, Spec};
+use crate::sim::setup::Setup;
 use crate::sim::verbs::Command;
 use crate::sim::world::World;
 
@@ -65,7 +66,7 @@ struct Holder {
 pub(super) struct Recording {
     key: Key,
     /// The setup of the run. That of `replay` lacks its expectations.
-    setup: Rc<Spec>,
+    setup: Rc<Setup>,
     replay: World,
     /// The requests of workloads.
     requests: Vec<Request>,
@@ -118,7 +119,7 @@ impl World {
         const TIMEOUTS: usize = 3;
         let loads = self.loads.all.iter().filter(|load| load.keys.contains(key));
         let end = loads.map(|load| load.ends).max()?;
-        Some((0..TIMEOUTS).fold(end, |end, _| end + self.setup.base.config.request_timeout))
+        Some((0..TIMEOUTS).fold(end, |end, _| end + self.setup.config.request_timeout))
     }
 
     /// Returns a recording that reaches `to`. Clones of this world share and extend it.
@@ -139,7 +140,7 @@ impl World {
 
 impl Recording {
     fn new(world: &World, key: &Key) -> Recording {
-        let mut replay = World::from_spec(without_expectations(&world.setup), Log::new(true));
+        let mut replay = World::new(without_expectations(&world.setup), Log::new(true));
         // Otherwise the events would have other numbers.
         replay.seen.is_blind = world.seen.is_blind;
         replay.seen.load.is_pinned = true;
@@ -156,14 +157,14 @@ impl Recording {
     }
 
     /// Continues with another setup. Returns false if that changes what is already recorded.
-    fn follow(&mut self, setup: &Rc<Spec>) -> bool {
+    fn follow(&mut self, setup: &Rc<Setup>) -> bool {
         if Rc::ptr_eq(&self.setup, setup) {
             return true;
         }
         let is_same_past = self.setup.parts_from(setup) > self.replay.now;
         if is_same_past {
             self.setup = setup.clone();
-            self.replay.set_spec(without_expectations(setup));
+            self.replay.set_setup(without_expectations(setup));
         }
         is_same_past
     }
@@ -271,10 +272,10 @@ impl Recording {
 }
 
 /// Replaces each expectation by a trivial one, which is logged too but starts no further replay.
-fn without_expectations(spec: &Spec) -> Rc<Spec> {
-    let (mut script, trivial) = (spec.script.clone(), Rc::new(Predicate::All(Vec::new())));
+fn without_expectations(setup: &Setup) -> Rc<Setup> {
+    let (mut script, trivial) = (setup.script.clone(), Rc::new(Predicate::All(Vec::new())));
     for step in script.iter_mut().filter(|step| step.expectation().is_some()) {
-        step.instruction = Instruction::Expect(trivial.clone());
+        step.action = Action::Expect(trivial.clone());
     }
-    spec.with_script(script)
+    setup.with_script(script)
 }

@@ -34,7 +34,7 @@ impl World {
     }
 
     fn target_delay(&self) -> Span {
-        Span(self.setup.base.config.replica_timeout.0 / TARGETS_PER_TIMEOUT)
+        Span(self.setup.config.replica_timeout.0 / TARGETS_PER_TIMEOUT)
     }
 
     pub(super) fn is_queue_slow(&self, id: NodeId) -> bool {
@@ -42,7 +42,7 @@ impl World {
     }
 
     pub(super) fn sheds_load(&self) -> bool {
-        self.setup.load_shedding && self.setup.base.service > Span::ZERO
+        self.setup.load_shedding && self.setup.service > Span::ZERO
     }
 
     /// Returns for how long the queue of a machine that sheds load has been slow.
@@ -64,7 +64,7 @@ impl World {
 
     pub(super) fn has_refused_lately(&self, id: NodeId) -> bool {
         let refused_at = self.shedders.get(id.index()).and_then(|shedder| shedder.refused_at);
-        refused_at.is_some_and(|at| self.now - at < self.setup.base.config.request_timeout)
+        refused_at.is_some_and(|at| self.now - at < self.setup.config.request_timeout)
     }
 
     pub(super) fn keeps_refusing(&self, id: NodeId) -> bool {
@@ -86,7 +86,7 @@ impl World {
 
     /// Call it when the first input has left the queue. Drops the expired inputs that follow it.
     pub(super) fn on_dequeued(&mut self, id: NodeId) {
-        let (inbox, config) = (&mut self.machines[id.index()].inbox, &self.setup.base.config);
+        let (inbox, config) = (&mut self.machines[id.index()].inbox, &self.setup.config);
         let arrivals = &mut self.shedders[id.index()].arrivals;
         arrivals.pop_front();
         debug_assert_eq!(arrivals.len(), inbox.len());

@@ -35,7 +35,7 @@ impl World {
         let actors = self.seen.actors.values().map(Vec::len).max().unwrap_or(0);
         let own = [
             ("actors of a node", actors, ACTORS_MAX),
-            ("fullest queue", inboxes.max().unwrap_or(0), self.setup.base.queue_max),
+            ("fullest queue", inboxes.max().unwrap_or(0), self.setup.queue_max),
             ("messages held", self.held.len(), HELD_MAX),
             ("schedule", self.schedule.len(), PENDING_MAX),
             ("log", self.seen.log.len(), WINDOW),

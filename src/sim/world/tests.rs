@@ -21,7 +21,7 @@ fn world(mut config: Value, script: Value, ms: f64) -> World {
 
 #[test]
 fn the_profile_brings_defaults_that_a_scenario_can_override() {
-    let config = |given| world(given, json!([]), 0.0).setup.base.config.clone();
+    let config = |given| world(given, json!([]), 0.0).setup.config.clone();
     assert_eq!(*config(json!({})), Profile::Production.config());
     assert!(config(json!({ "forward_puts": true })).forward_puts);
 }

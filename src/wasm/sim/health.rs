@@ -22,7 +22,7 @@ impl Sim {
     pub fn health(&mut self) -> Result<JsValue, JsError> {
         // Only the count of discarded writes depends on the past.
         let may_have_discarded = self.world().counters().false_dominance > 0
-            || self.world().spec().base.config.versioning == Versioning::LastWriteWins;
+            || self.world().setup().config.versioning == Versioning::LastWriteWins;
         match may_have_discarded {
             true => self.timeline.monitor_from_start(),
             false => self.timeline.monitor_health(),

@@ -85,7 +85,7 @@ impl Sim {
 
     #[wasm_bindgen(js_name = traceKey)]
     pub fn trace_key(&self, key: &str, from_ms: f64) -> Replay {
-        let versioning = self.world().spec().base.config.versioning;
+        let versioning = self.world().setup().config.versioning;
         let recorder = KeyRecorder::new(Key::new(key.as_bytes()), versioning);
         self.replay(from_ms, Recorder::Key(Box::new(recorder)))
     }

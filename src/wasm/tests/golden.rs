@@ -35,7 +35,7 @@ fn every_scenario_ends_in_its_golden_digest_in_this_engine() {
 fn the_wire_of_this_engine_changes_nothing() {
     for (name, text) in scenarios() {
         let scenario = Scenario::from_json(text).expect("a committed scenario is good");
-        let mut world = World::from_scenario_without_log(&scenario).paranoid();
+        let mut world = World::without_log(scenario.setup()).paranoid();
         world.run_to(scenario.until(), u64::MAX);
         assert_eq!(format!("{:016x}", world.digest()), golden()[name], "{name}");
     }

@@ -14,7 +14,7 @@ fn checkpoint_mib(nodes: u32, mut entry: Value, seconds: u64) -> i64 {
     entry["at_ms"] = 0.into();
     let config = json!({ "nodes": nodes, "versioning": "dotted" });
     let text = json!({ "version": 1, "config": config, "script": [entry], "until_ms": 36_000_000 });
-    let mut timeline = Timeline::new(Scenario::parse(&text.to_string()).expect("it is valid"));
+    let mut timeline = Timeline::new(Scenario::from_json(&text.to_string()).expect("it is valid"));
     for second in 1..=seconds {
         timeline.advance(Instant::ZERO + Span::from_ms(second * 1_000), u64::MAX);
     }

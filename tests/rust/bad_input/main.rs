@@ -39,7 +39,7 @@ fn expect(predicate: &str, path: &'static str, found: &'static str, allowed: &'s
 }
 
 fn refusal(text: &str) -> BadInput {
-    match Scenario::parse(text) {
+    match Scenario::from_json(text) {
         Err(refusal) => refusal,
         Ok(_) => panic!("accepted: {text}"),
     }
@@ -346,7 +346,7 @@ fn what_is_too_large_is_refused_with_its_size_and_the_limit() {
     let refused = refusal(&put("k", &"v".repeat((1 << 20) + 1)));
     assert_eq!(refused.path, "script[0].put.value");
     assert!(refused.found.contains("1048577") && refused.allowed.contains("1048576"), "{refused}");
-    assert!(Scenario::parse(&put(&"k".repeat(1024), &"v".repeat(1 << 20))).is_ok());
+    assert!(Scenario::from_json(&put(&"k".repeat(1024), &"v".repeat(1 << 20))).is_ok());
     let heals = vec![r#"{ "at_ms": 1, "heal": {} }"#; 100_001].join(",");
     let refused = refusal(&scenario("", &heals));
     assert_eq!((refused.path.as_str(), refused.found.as_str()), ("script", "a list of 100001"));

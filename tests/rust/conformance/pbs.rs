@@ -81,9 +81,9 @@ fn a_stale_get_can_be_opened_as_a_scenario() {
     let environment = Environment::named("LNKD-DISK").expect("it is measured");
     let case = Case { environment, n: 3, r: 1, w: 1 };
     let text = case.example(Span::from_ms(8)).expect("one in ten is stale");
-    let setup = Scenario::parse(&text).expect("it is a scenario").setup();
-    let mut world = World::new(setup.clone());
-    world.run_to(setup.until, u64::MAX);
+    let scenario = Scenario::from_json(&text).expect("it is a scenario");
+    let mut world = World::from_scenario(&scenario);
+    world.run_to(scenario.until(), u64::MAX);
     let get = world.op("stale").expect("it was asked");
     assert!(get.is_stale);
     let put = world.op("new").and_then(|put| put.finished).expect("it was answered");

@@ -73,7 +73,7 @@ fn the_system_checks_that_a_context_is_one_it_gave_for_this_key() {
         json!({ "at_ms": 100, "get": { "as": "of another", "key": "other" } }),
         json!({ "at_ms": 500, "put": { "key": "k", "value": "v", "context": "of another" } }),
     ]);
-    let refused = Scenario::parse(&script.to_string()).expect_err("it is of another key");
+    let refused = Scenario::from_json(&script.to_string()).expect_err("it is of another key");
     assert!(refused.to_string().contains("script[1].put.context"), "{refused}");
 
     // Nobody is left to answer the get, so there is no context to hand back.

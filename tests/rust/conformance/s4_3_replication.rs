@@ -142,7 +142,7 @@ fn three_zones(partitioning: &Value, seed: u32, more: &[Value]) -> Value {
 fn the_first_n_span_the_data_centers_and_the_copies_stand_there() {
     for (seed, partitioning) in (0..).zip(strategies()) {
         let scenario = three_zones(&partitioning, seed, &[]).to_string();
-        let setup = Scenario::parse(&scenario).expect("the scenario is good").setup();
+        let setup = Scenario::from_json(&scenario).expect("the scenario is good").setup();
         let mut world = World::without_log(Rc::clone(&setup)).paranoid();
         world.run_to(Instant::from_ms_f64(6_000.0), u64::MAX);
         for key in 0..KEYS {

@@ -86,7 +86,7 @@ fn the_number_of_replicas_never_drops_while_a_hint_goes_home() {
         ],
         30_000,
     );
-    let scenario = Scenario::parse(&scenario.to_string()).expect("the scenario is good");
+    let scenario = Scenario::from_json(&scenario.to_string()).expect("the scenario is good");
     let mut world = World::without_log(scenario.setup().clone());
     let copies = |world: &World| {
         let of = |node| world.replicas(node).len() + world.hints(node).len();

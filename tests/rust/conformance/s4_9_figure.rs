@@ -74,7 +74,7 @@ fn given(talk: &Talk) -> Vec<(&'static str, &'static str, &str)> {
 }
 
 fn world(more: &[Value]) -> World {
-    let scenario = Scenario::parse(&figure_2(200, more, 30_000).to_string());
+    let scenario = Scenario::from_json(&figure_2(200, more, 30_000).to_string());
     World::without_log(scenario.expect("the scenario is good").setup()).paranoid()
 }
 

@@ -3,6 +3,7 @@
 use dynamo_playground::base::id::NodeId;
 use dynamo_playground::base::time::Instant;
 use dynamo_playground::sim::op::Outcome;
+use dynamo_playground::sim::plan::Plan;
 use dynamo_playground::sim::scenario::Scenario;
 use dynamo_playground::sim::timeline::Timeline;
 use serde_json::{Value, json};
@@ -86,12 +87,13 @@ fn assert_done_as_planned(strategy: &Value, change: &Value) {
     let config = json!({ "nodes": 6, "partitioning": strategy });
     let scenario = json!({ "version": 1, "seed": 3, "script": script, "until_ms": 5_000,
         "config": config });
-    let scenario = Scenario::parse(&scenario.to_string()).expect("it is a scenario");
+    let scenario = Scenario::from_json(&scenario.to_string()).expect("it is a scenario");
     let mut timeline = Timeline::new(scenario);
     timeline.seek(Instant::from_ms_f64(5_000.0));
     let before = timeline.world().truth().clone();
     let digest = timeline.world().digest();
-    let (plan, _) = timeline.plan(&change.to_string()).expect("it can be planned");
+    let changed = timeline.after_change(&change.to_string()).expect("it can be planned");
+    let plan = Plan::between(timeline.world(), &changed);
     assert_eq!(timeline.world().digest(), digest, "a plan changes nothing");
     assert_eq!(plan.digest, before.digest());
     assert!(plan.keys() > 0 && plan.bytes() > plan.keys());

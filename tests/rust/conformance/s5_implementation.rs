@@ -43,7 +43,7 @@ fn each_request_has_a_state_machine_of_its_own_on_the_node_that_received_it() {
     let gets: Vec<Value> = (0..5).map(|number| get(1_500, &format!("g{number}"), "D")).collect();
     let script: Vec<Value> = [put(500, "p", "A")].into_iter().chain(gets).collect();
     let text = scenario(&script).to_string();
-    let mut world = World::new(Scenario::parse(&text).expect("it is good").setup());
+    let mut world = World::from_scenario(&Scenario::from_json(&text).expect("it is good"));
     let running = |world: &World| {
         let d = world.nodes().find(|&node| world.setup().name(node) == "D").expect("it exists");
         world.view(d).expect("it is up").requests()

@@ -25,7 +25,7 @@ struct Watched {
 
 impl Watched {
     fn play(scenario: &Value) -> Watched {
-        let scenario = Scenario::parse(&scenario.to_string()).expect("the scenario is good");
+        let scenario = Scenario::from_json(&scenario.to_string()).expect("the scenario is good");
         let setup = scenario.setup();
         let mut world = World::without_log(setup.clone());
         let mut seconds = Vec::new();

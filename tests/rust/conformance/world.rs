@@ -7,7 +7,7 @@ use serde_json::Value;
 
 /// A world played to its end; every message goes through the wire.
 pub fn played(scenario: &Value) -> World {
-    let scenario = Scenario::parse(&scenario.to_string()).expect("the scenario is good");
+    let scenario = Scenario::from_json(&scenario.to_string()).expect("the scenario is good");
     let setup = scenario.setup();
     let mut world = World::without_log(setup.clone()).paranoid();
     world.run_to(setup.until, u64::MAX);

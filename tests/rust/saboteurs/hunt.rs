@@ -66,7 +66,7 @@ pub fn scenario_with(fault: Fault) -> Option<String> {
     files.retain(|path| path.extension().is_some_and(|extension| extension == "json"));
     let fails = |path: &&std::path::PathBuf| {
         let text = fs::read_to_string(path).expect("a scenario can be read");
-        let scenario = Scenario::parse(&text).expect("a committed scenario is good");
+        let scenario = Scenario::from_json(&text).expect("a committed scenario is good");
         let play = || play(&scenario, EVENTS_MAX, false);
         let world = unless_it_panics(Some(fault), play);
         world.is_none_or(|world| !report::verdict(&world, &scenario).complaints.is_empty())

@@ -37,7 +37,7 @@ fn blocking_read_repair_does_not_make_a_sloppy_quorum_linearizable() {
 fn a_delayed_message_is_delivered_just_after_the_last_request_has_ended() {
     let result = search(&question("fresh 3 strict r1w1 delay 1"));
     let scenario = &result.found.as_ref().expect("a counterexample").scenario;
-    let mut world = World::new(Scenario::parse(&scenario.to_string()).unwrap().setup());
+    let mut world = World::from_scenario(&Scenario::from_json(&scenario.to_string()).unwrap());
     world.run_to_end();
     let end_ms = world.op("g").unwrap().finished.unwrap().as_ms_f64();
     let mut script = scenario["script"].as_array().unwrap().iter();

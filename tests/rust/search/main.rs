@@ -68,8 +68,8 @@ fn fewest(result: &SearchResult) -> Option<usize> {
 /// Runs the counterexample as `run --paranoid` would, and checks all that the result promises.
 fn assert_replays(result: &SearchResult) {
     let found = result.found.as_ref().expect("a counterexample");
-    let scenario = Scenario::parse(&found.scenario.to_string()).expect("a valid scenario");
-    let mut world = World::new(scenario.setup()).paranoid();
+    let scenario = Scenario::from_json(&found.scenario.to_string()).expect("a valid scenario");
+    let mut world = World::from_scenario(&scenario).paranoid();
     world.run_to_end();
     assert_eq!(verdict(&world, &scenario).complaints, [""; 0], "{}", found.scenario);
     assert_eq!(world.idle(), [], "{}", found.scenario);

@@ -19,7 +19,7 @@ fn pick<T: Copy>(rng: &mut Rng, from: &[T]) -> T {
 fn parse(seed: u64, config: &Value, script: &[Value], until_ms: u64) -> Scenario {
     let text = json!({ "version": 1, "seed": seed, "config": config, "script": script,
         "until_ms": until_ms });
-    Scenario::parse(&text.to_string()).unwrap_or_else(|error| panic!("{error}: {text}"))
+    Scenario::from_json(&text.to_string()).unwrap_or_else(|error| panic!("{error}: {text}"))
 }
 
 /// Draws a ring of `nodes` with any quorum, with or without blocking read repair and write buffers.
@@ -141,7 +141,7 @@ fn the_result_of_a_blocking_read_is_durable_despite_write_buffers() {
         (config["write_buffer"], config["write_buffer_flush_ms"]) = (100.into(), 2_000.into());
         config["network"] = json!({ "loss": 0.2 });
         let script = requests(rng, &NAMES[..5], (100..6_000).step_by(130));
-        let mut world = World::new(parse(seed, &config, &script, 8_000).setup());
+        let mut world = World::from_scenario(&parse(seed, &config, &script, 8_000));
         let mut finished = BTreeMap::new();
         while !world.run_to(Instant::from_ms_f64(8_000.0), 1) {
             for read in world.ops().iter().filter(|op| op.kind == OpKind::Get) {

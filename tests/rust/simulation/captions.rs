@@ -13,7 +13,8 @@ fn run(quorum: &str, script: &Value) -> World {
         "network": { "latency_ms": [5, 5] } });
     let scenario = json!({ "version": 1, "seed": "mallard-42", "config": config, "script": script,
         "until_ms": 60_000 });
-    let mut world = World::new(Scenario::parse(&scenario.to_string()).expect("valid").setup());
+    let mut world =
+        World::from_scenario(&Scenario::from_json(&scenario.to_string()).expect("valid"));
     world.run_to(world.setup().until, u64::MAX);
     world
 }

@@ -14,8 +14,8 @@ fn run(then: &str, until_ms: u64) -> World {
                {{ "at_ms": 100, "put": {{ "as": "p1", "key": "k", "value": "v", "via": "A" }} }}
                {then} ] }}"#
     );
-    let setup = Scenario::parse(&text).expect("the scenario is good").setup();
-    let mut world = World::new(setup).paranoid();
+    let scenario = Scenario::from_json(&text).expect("the scenario is good");
+    let mut world = World::from_scenario(&scenario).paranoid();
     world.run_to(Instant::ZERO + Span::from_ms(until_ms), u64::MAX);
     world
 }

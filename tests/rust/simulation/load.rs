@@ -14,7 +14,7 @@ use serde_json::{Value, json};
 fn scenario(config: Value, script: &[Value]) -> Scenario {
     let scenario = json!({ "version": 1, "seed": "load", "config": config, "script": script,
         "until_ms": 60_000 });
-    Scenario::parse(&scenario.to_string()).expect("the scenario is good")
+    Scenario::from_json(&scenario.to_string()).expect("the scenario is good")
 }
 
 fn at(ms: u64) -> Instant {
@@ -22,7 +22,7 @@ fn at(ms: u64) -> Instant {
 }
 
 fn played(config: Value, script: &[Value], ms: u64) -> World {
-    let mut world = World::new(scenario(config, script).setup()).paranoid();
+    let mut world = World::from_scenario(&scenario(config, script)).paranoid();
     world.run_to(at(ms), u64::MAX);
     world
 }

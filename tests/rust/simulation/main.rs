@@ -1,8 +1,8 @@
 //! Hostile runs from a seed: a safety phase under faults, then heal, then look.
 
-mod additions;
 mod availability;
 mod captions;
+mod commands;
 mod durability;
 mod endurance;
 mod invariants;
@@ -149,7 +149,7 @@ fn no_seed_that_ever_broke_something_breaks_it_again() {
         let path = entry.expect("an entry can be read").path();
         let text = fs::read_to_string(&path).expect("a seed can be read");
         let scenario = Scenario::from_json(&text).expect("a committed seed is good");
-        let mut world = World::from_scenario_without_log(&scenario).paranoid();
+        let mut world = World::without_log(scenario.setup()).paranoid();
         world.run_to_end();
         assert_eq!(judge::broken(&world), None, "{}", path.display());
         played += 1;
@@ -166,7 +166,7 @@ fn drawn(seed: u64) -> Scenario {
 #[test]
 fn a_clone_in_the_middle_goes_on_to_the_same_digest() {
     for seed in 0..40 {
-        let mut straight = World::from_scenario_without_log(&drawn(seed));
+        let mut straight = World::without_log(drawn(seed).setup());
         // The faults, and any rush, are in full swing.
         straight.run_to(Instant::from_ms_f64(500.0 * seed as f64 + 4_000.0), u64::MAX);
         let mut resumed = straight.clone();

@@ -10,7 +10,7 @@ use serde_json::{Value, json};
 fn world(config: &Value, script: &[Value], until_ms: u64) -> World {
     let scenario = json!({ "version": 1, "seed": 5, "config": config, "script": script,
         "until_ms": until_ms });
-    World::new(Scenario::parse(&scenario.to_string()).expect("the scenario is good").setup())
+    World::from_scenario(&Scenario::from_json(&scenario.to_string()).expect("the scenario is good"))
 }
 
 fn held(world: &World, name: &str) -> usize {

@@ -13,9 +13,9 @@ fn is_suspected_during_a_pause(profile: Profile) -> bool {
         { "at_ms": 1000, "pause": { "node": "C" } },
         { "at_ms": 1350, "resume": { "node": "C" } }
     ] }"#;
-    let mut setup = Scenario::parse(scenario).unwrap().setup();
+    let mut setup = Scenario::from_json(scenario).unwrap().setup();
     Rc::make_mut(&mut Rc::make_mut(&mut setup).config).profile = profile;
-    let mut world = World::new(setup);
+    let mut world = World::without_log(setup);
     (1..3000).any(|ms| {
         world.run_to(Instant::from_ms_f64(ms.into()), u64::MAX);
         [0, 1].iter().any(|&node| world.view(NodeId(node)).unwrap().suspects().count() > 0)

@@ -20,9 +20,9 @@ fn alone(more: Value, script: &[Value]) -> World {
 fn played(config: &Value, script: &[Value]) -> World {
     let scenario = json!({ "version": 1, "seed": 3, "config": config, "script": script,
         "until_ms": 20_000 });
-    let setup = Scenario::parse(&scenario.to_string()).expect("the scenario is good").setup();
-    let mut world = World::new(setup.clone()).paranoid();
-    world.run_to(setup.until, u64::MAX);
+    let scenario = Scenario::from_json(&scenario.to_string()).expect("the scenario is good");
+    let mut world = World::from_scenario(&scenario).paranoid();
+    world.run_to(scenario.until(), u64::MAX);
     world
 }
 

@@ -12,8 +12,8 @@ fn holds(seed: &str, config: &Value, script: &[Value], expected: &Value) -> bool
     let scenario = json!({
         "version": 1, "seed": seed, "config": config, "script": script, "until_ms": 31_000,
     });
-    let scenario = Scenario::parse(&scenario.to_string()).expect("the scenario is good");
-    let mut world = World::new(scenario.setup().clone());
+    let scenario = Scenario::from_json(&scenario.to_string()).expect("the scenario is good");
+    let mut world = World::from_scenario(&scenario);
     world.run_to(Instant(31_000_000_000), u64::MAX);
     world.expects()[0].ok
 }

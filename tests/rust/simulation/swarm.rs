@@ -74,9 +74,9 @@ fn a_client_that_asks_again_has_its_put_executed_once() {
         let put = json!({ "as": "p", "key": "k", "value": "v", "via": "A", "again_ms": again });
         let text = json!({ "version": 1, "config": { "nodes": 3 }, "until_ms": 2_000,
             "script": [{ "at_ms": 100, "put": put }] });
-        let setup = Scenario::parse(&text.to_string()).expect("it is good").setup();
-        let mut world = World::new(setup.clone());
-        world.run_to(setup.until, u64::MAX);
+        let scenario = Scenario::from_json(&text.to_string()).expect("it is good");
+        let mut world = World::from_scenario(&scenario);
+        world.run_to(scenario.until(), u64::MAX);
         let is_made = |event: &&LogEvent| {
             let What::Noticed { notice, .. } = &event.what else { return false };
             matches!(notice, Notice::Coordinates { dot: Some(_), .. })

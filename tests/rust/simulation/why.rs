@@ -15,8 +15,8 @@ const F: NodeId = NodeId(5);
 
 /// The scenario at a moment.
 fn at(text: &str, ms: u64) -> World {
-    let scenario = Scenario::parse(text).expect("the scenario is good");
-    let mut world = World::new(scenario.setup().clone());
+    let scenario = Scenario::from_json(text).expect("the scenario is good");
+    let mut world = World::from_scenario(&scenario);
     world.run_to(Instant(ms * 1_000_000), u64::MAX);
     world
 }
@@ -148,7 +148,6 @@ fn causes_go_back_to_an_act_a_request_or_a_timer_in_hostile_runs() {
         world.run_to_end();
         let oldest = world.log().since(0).next().map_or(0, |event| event.id);
         for event in world.log().since(0) {
-            // The log has `Idle` for a command that the released `What` has no variant for.
             let begins = matches!(
                 event.what,
                 What::Did(_)

@@ -65,23 +65,6 @@ fn real_nodes_use_nothing_of_the_simulator() {
     }
 }
 
-/// These return a released `Setup`, or run only scenarios of their own.
-const USERS_OF_SETUP: [&str; 3] =
-    ["src/sim/bench.rs", "src/sim/experiment/", "src/sim/timeline.rs"];
-
-#[test]
-fn the_crate_asks_for_no_setup_which_newer_scenarios_lack() {
-    let is_checked = |source: &Source| {
-        !source.path.contains("tests")
-            && !USERS_OF_SETUP.iter().any(|it| source.path.starts_with(it))
-    };
-    let asks = |source: &Source| {
-        source.text.split("mod tests {").next().is_some_and(|code| code.contains(".setup()"))
-    };
-    let found = rust_sources().into_iter().filter(is_checked).filter(asks);
-    assert_none(found.map(|source| format!("{}: use spec(), not setup()", source.path)).collect());
-}
-
 #[test]
 fn no_build_has_saboteurs_unless_it_asks_for_them() {
     let text = std::fs::read_to_string(root().join("Cargo.toml")).expect("Cargo.toml is there");

@@ -21,8 +21,8 @@ fn scenario(script: Value) -> Value {
 
 /// Runs the scenario, and returns the replicas of the key of the request called `op`.
 fn replicas(json: &Value) -> String {
-    let scenario = Scenario::parse(&json.to_string()).unwrap();
-    let mut world = World::new(scenario.setup());
+    let scenario = Scenario::from_json(&json.to_string()).unwrap();
+    let mut world = World::from_scenario(&scenario);
     world.run_to(Instant::from_ms_f64(60_000.0), u64::MAX);
     let (key, ring) = (&scenario.ops.get("op").unwrap().key, world.ring());
     scenario.names.of(ring.homes(ring.partition_of(key.position())))
@@ -77,7 +77,7 @@ fn given_tokens_allow_only_the_weight_and_strategy_that_they_imply() {
         let mut json = scenario(json!([]));
         json["config"]["partitioning"] = partitioning;
         json["config"]["nodes"][0]["weight"] = json!(weight);
-        assert_eq!(Scenario::parse(&json.to_string()).is_ok(), is_valid, "{json}");
+        assert_eq!(Scenario::from_json(&json.to_string()).is_ok(), is_valid, "{json}");
     }
 }
 
@@ -102,7 +102,7 @@ fn contradictory_numbers_are_rejected_with_their_path() {
     for (path, value, start) in cases {
         let mut json = scenario(json!([]));
         *json.pointer_mut(path).unwrap() = value;
-        let error = Scenario::parse(&json.to_string()).unwrap_err().to_string();
+        let error = Scenario::from_json(&json.to_string()).unwrap_err().to_string();
         assert!(error.starts_with(start), "{error}");
     }
 }
@@ -116,7 +116,7 @@ fn labels_are_checked_and_kept_and_change_nothing() {
     };
     let json = labelled(json!({ "-8": "1/8" }));
     assert_eq!(replicas(&json), "n2, n3");
-    let written = Scenario::parse(&json.to_string()).unwrap().to_json();
+    let written = Scenario::from_json(&json.to_string()).unwrap().to_json();
     assert_eq!(serde_json::from_str::<Value>(&written).unwrap(), json);
 
     let mut unnumbered = labelled(json!({}));
@@ -127,7 +127,7 @@ fn labels_are_checked_and_kept_and_change_nothing() {
         (labelled(json!(["0"])), "a text for each position"),
         (unnumbered, "no config.hash_space"),
     ] {
-        let refusal = Scenario::parse(&json.to_string()).unwrap_err().to_string();
+        let refusal = Scenario::from_json(&json.to_string()).unwrap_err().to_string();
         assert!(refusal.contains(cause), "{refusal}");
     }
 }

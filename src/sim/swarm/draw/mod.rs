@@ -39,10 +39,10 @@ pub fn json(profile: Profile, seed: u64) -> String {
     scenario.to_string()
 }
 
-/// The scenario of a seed, without what [`Scenario::parse`] rejects.
+/// The scenario of a seed, without load shedding and reconnections.
 pub fn scenario(seed: u64) -> Scenario {
     let drawn = text(seed);
-    Scenario::parse(&drawn).unwrap_or_else(|refusal| {
+    Scenario::from_json(&drawn).unwrap_or_else(|refusal| {
         panic!("what is drawn is in range, but seed {seed} is not: {refusal}\n{drawn}")
     })
 }
@@ -158,7 +158,7 @@ mod tests {
     #[test]
     fn each_class_of_faults_changes_what_happens() {
         let digest = |text: &str| {
-            let scenario = Scenario::parse(text).expect("what is drawn is in range");
+            let scenario = Scenario::from_json(text).expect("what is drawn is in range");
             crate::sim::swarm::play(&scenario, 20_000, false).digest()
         };
         for &(name, _) in CLASSES {

@@ -36,8 +36,6 @@ fn shop(mut config: Value, away: f64, faults: &[Value]) -> World {
     let shop = json!({ "carts": CARTS, "requests_per_second": 300, "away": away });
     script.push(json!({ "at_ms": 0, "shop": shop }));
     let text = json!({ "version": 1, "config": config, "script": script, "until_ms": 60_000 });
-    let error = Scenario::parse(&text.to_string()).unwrap_err();
-    assert_eq!(error.path, format!("script[{}].shop.away", faults.len()));
     World::from_scenario(&Scenario::from_json(&text.to_string()).unwrap())
 }
 

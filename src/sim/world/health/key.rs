@@ -122,7 +122,7 @@ impl<'w> Assessor<'w> {
 impl Subject<'_, '_> {
     fn health(&self) -> Option<KeyHealth> {
         let world = self.assessor.world;
-        let (replicas, n) = (world.replicas_of(self.key), world.setup.base.config.n);
+        let (replicas, n) = (world.replicas_of(self.key), world.setup.config.n);
         let all = world.seen.oracle.owed().of_key(self.key).iter().map(|write| &write.version);
         let mut writes: SmallVec<[&Version; 4]> = all.collect();
         let has = |node: NodeId, writes: &[&Version], with_hints: bool| {
@@ -191,7 +191,7 @@ impl Subject<'_, '_> {
         let mut stored =
             world.participants().flat_map(|it| world.machine(it).disk.hints_of(self.key));
         let sent = self.assessor.in_flight(self.key).iter();
-        world.setup.base.config.hinted_handoff
+        world.setup.config.hinted_handoff
             && (stored.any(brings)
                 || sent.filter_map(|it| Some((it.hint_for?, it.record))).any(brings))
     }
@@ -230,7 +230,7 @@ impl Subject<'_, '_> {
     /// Returns why a running replica will not receive a write that a running node stores.
     fn obstacle(&self, replica: NodeId, write: &Version) -> Option<Obstacle> {
         let world = self.assessor.world;
-        let (config, ring) = (&world.setup.base.config, world.ring());
+        let (config, ring) = (&world.setup.config, world.ring());
         let partition = ring.partition_of(self.key.position());
         let compares = config.anti_entropy || world.view(replica)?.is_refilling();
         if compares && config.hinted_handoff

@@ -80,7 +80,7 @@ impl LoadMeter {
     }
 
     pub(super) fn on_tick(&mut self, world: &World, tick: Instant, health: &RingHealth) {
-        if world.setup.base.service == Span::ZERO {
+        if world.setup.service == Span::ZERO {
             return;
         }
         let outstanding = &health.outstanding;
@@ -136,7 +136,7 @@ impl Assessment<'_> {
         let meter = &self.monitor.load;
         let busy = |node: NodeId| meter.busy.get(node.index()).map_or(0.0, |busy| busy.mean);
         let asked = meter.served.mean + meter.failed.mean + meter.unsent.mean;
-        (self.world.setup.base.service > Span::ZERO).then(|| RingLoad {
+        (self.world.setup.service > Span::ZERO).then(|| RingLoad {
             busy: self.world.nodes().map(busy).collect(),
             overloaded_since_ms: meter.overloaded_since.map(Instant::as_ms_f64),
             served_share: if asked > 0.0 { meter.served.mean / asked } else { 1.0 },

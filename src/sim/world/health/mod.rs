@@ -43,9 +43,8 @@ use crate::outcomes::tally::{Anomalies, Finished};
 use crate::protocol::message::{Input, Message, Notice, Outbox, Write};
 use crate::sim::actions::{self, RecentActions};
 use crate::sim::counters::Counters;
-use crate::sim::log::Log;
-use crate::sim::spec::Spec;
-use crate::sim::verbs::{Added, AnyCommand, Command};
+use crate::sim::setup::Setup;
+use crate::sim::verbs::Command;
 use crate::sim::world::World;
 use census::Census;
 pub(super) use census::Mechanism;
@@ -272,7 +271,7 @@ impl World {
         if self.seen.monitor.as_ref().is_some_and(|monitor| monitor.is_complete) {
             return;
         }
-        let mut replay = World::from_spec(self.setup.clone(), Log::new(false));
+        let mut replay = World::without_log(self.setup.clone());
         replay.monitor_health();
         // This world may stand amid the events of one instant.
         let progress = |world: &World| (world.events, world.next_action, world.log().next_id());
@@ -290,11 +289,11 @@ impl World {
     /// Returns the actions of a script's first steps. `is_own` says whether the user issued a step.
     pub(crate) fn actions_of(
         &self,
-        spec: &Spec,
+        setup: &Setup,
         steps: usize,
         is_own: &dyn Fn(usize) -> bool,
     ) -> Vec<RunAction> {
-        actions::describe(spec, steps, &|node, at| self.has_stayed(node, at), is_own)
+        actions::describe(setup, steps, &|node, at| self.has_stayed(node, at), is_own)
     }
 
     /// Returns whether a node is still a member although it was to leave at some time.
@@ -303,22 +302,18 @@ impl World {
     }
 
     /// Call it before a command takes effect.
-    pub(super) fn monitor_command(&mut self, command: &AnyCommand) {
+    pub(super) fn monitor_command(&mut self, command: &Command) {
         let Some(mut monitor) = self.seen.monitor.take() else { return };
-        let released = command.released.as_deref();
-        let is_traffic = matches!(command.added.as_deref(), Some(Added::Traffic(_)))
-            || matches!(released, Some(Command::Workload(_)));
+        let is_traffic = matches!(command, Command::Traffic(_)) || command.load().is_some();
         if is_traffic {
             monitor.load.on_traffic();
         }
         let truth = &self.seen.truth;
-        if matches!(released, Some(Command::Join(_) | Command::Leave(_)))
-            && !truth.ring().is_moving()
-        {
+        if matches!(command, Command::Join(_) | Command::Leave(_)) && !truth.ring().is_moving() {
             monitor.before_rebalancing = Some(truth.clone());
         }
         monitor.requests.restart_trend(self.now);
-        if is_traffic || actions::disturbs(&self.setup.base, command) {
+        if is_traffic || actions::disturbs(&self.setup, command) {
             monitor.follow_incidents(self);
         }
         self.seen.monitor = Some(monitor);
@@ -396,7 +391,7 @@ impl World {
     /// Returns whether every acknowledged write of the key is known to exist, or to have been
     /// superseded by a client that saw it. Last write wins cannot tell.
     pub(super) fn has_kept_all_writes(&self, key: &Key) -> bool {
-        self.setup.base.config.versioning != Versioning::LastWriteWins
+        self.setup.config.versioning != Versioning::LastWriteWins
             && self.seen.counters.false_dominance == 0
             && !self.has_lost_write(key)
             && !self.seen.oracle.owed().of_key(key).is_empty()

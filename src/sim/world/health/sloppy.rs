@@ -23,7 +23,7 @@ impl World {
 
     /// Only kills and two-way partitions decide for certain which replicas respond.
     fn strict_refuses(&self, via: NodeId, key: &Key) -> Option<bool> {
-        let (config, network) = (&self.setup.base.config, self.links.now());
+        let (config, network) = (&self.setup.config, self.links.now());
         let is_uncertain = [network.loss, network.corrupt] != [Probability::NEVER; 2]
             || self.cuts().iter().any(|cut| cut.one_way)
             || self.links.clogs(self.now).next().is_some();
@@ -40,7 +40,7 @@ impl World {
 impl Assessment<'_> {
     /// Returns the count since the latest incident began, if it is known and the quorum is sloppy.
     pub fn saved_changes(&self) -> Option<u32> {
-        let is_sloppy = self.world.setup.base.config.quorum.counts_stand_ins();
+        let is_sloppy = self.world.setup.config.quorum.counts_stand_ins();
         self.monitor.requests.saved_changes.count().filter(|_| is_sloppy)
     }
 }

@@ -20,7 +20,7 @@ const REFUSED_MAX: usize = 5;
 impl World {
     /// Returns the ring's health. Its count of replicated keys is left at zero.
     pub(super) fn assess_ring(&self, census: &Census, at: Instant) -> RingHealth {
-        let (config, ring) = (&self.setup.base.config, self.ring());
+        let (config, ring) = (&self.setup.config, self.ring());
         let mut outstanding = Outstanding {
             is_partitioned: self.is_partitioned(at),
             missing_members: config.n.saturating_sub(self.truth().joined().count()) as u32,
@@ -71,14 +71,14 @@ impl World {
     pub(super) fn is_impaired(&self) -> bool {
         let mut members = self.truth().joined().map(|member| self.machine(member.node));
         members.any(|machine| machine.slowness > 1.0 || machine.disk.health != Health::Well)
-            || *self.links.now() != self.setup.base.network
+            || *self.links.now() != self.setup.network
     }
 
     /// Returns whether a removal waits, because some partition has only removed replicas that are down.
     fn is_removal_stuck(&self) -> bool {
         let ring = self.ring();
         let is_stranded = |it| !ring.homes(it).iter().any(|&node| self.is_participant(node));
-        self.setup.base.config.follows(Rule::NeverStartPartitionsEmpty)
+        self.setup.config.follows(Rule::NeverStartPartitionsEmpty)
             && ring.is_moving()
             && ring.partitions().any(is_stranded)
     }
@@ -113,7 +113,7 @@ impl World {
         let is_running = |other| self.truth().has_joined(other) && self.machine(other).is_up();
         outstanding.suspicious += u32::from(view.suspects().any(|(other, ..)| is_running(other)));
         outstanding.stale_views += u32::from(view.membership().digest() != self.truth().digest());
-        let records_max = self.setup.base.config.limits.records_max;
+        let records_max = self.setup.config.limits.records_max;
         if machine.disk.health == Health::Full || view.store().len() >= records_max {
             outstanding.full.push(name());
         }
@@ -162,7 +162,7 @@ impl World {
 
     /// Returns whether read repair is enabled, and a running workload reads the key.
     fn is_repaired_by_reads(&self, key: &Key, at: Instant) -> bool {
-        self.setup.base.config.read_repair != ReadRepair::Off
+        self.setup.config.read_repair != ReadRepair::Off
             && self.loads.all.iter().enumerate().any(|(index, load)| {
                 let reads = load.plan.is_cart || load.plan.reads != Probability::NEVER;
                 reads && !load.is_over(at) && !self.is_stopped(index) && load.keys.contains(key)

@@ -25,7 +25,7 @@ pub fn at(ms: u64) -> Instant {
 
 fn monitored(scenario: &Value) -> World {
     let scenario = Scenario::from_json(&scenario.to_string()).expect("the scenario is valid");
-    let mut world = World::from_scenario_without_log(&scenario);
+    let mut world = World::without_log(scenario.setup());
     world.monitor_health();
     world
 }
@@ -54,7 +54,7 @@ fn recount(world: &World, key: &Key, writes: &[&Version]) -> KeyState {
     };
     let running = || world.nodes().filter(|&node| world.machine(node).is_up());
     let replicas = world.ring().homes(world.ring().partition_of(key.position()));
-    let n = world.spec().base.config.n;
+    let n = world.setup().config.n;
     if writes.iter().any(|write| !world.nodes().any(|node| holds(node, write, true))) {
         KeyState::Lost
     } else if writes.iter().any(|write| !running().any(|node| holds(node, write, true))) {

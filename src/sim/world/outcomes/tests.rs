@@ -52,7 +52,7 @@ fn is_acknowledged(request: &OpRecord) -> bool {
 /// Returns the due writes that a read lacks.
 fn lacking<'r>(world: &World, all: &[&'r OpRecord], read: &OpRecord) -> Vec<&'r Version> {
     let includes = |new: &Version, old: &Version| {
-        let order = world.spec().base.config.versioning.compare(new, old);
+        let order = world.setup().config.versioning.compare(new, old);
         new.dot == old.dot || matches!(order, Causality::Equal | Causality::After)
     };
     let writes = all.iter().filter(|it| is_acknowledged(it) && it.key == read.key);
@@ -213,7 +213,7 @@ fn lost_writes_and_returned_items_equal_a_recount_and_a_new_fault_restarts_the_c
         world.run_to(at(59_000), u64::MAX);
         let (first, split) = (world.health().outcomes(), world.health().outcomes_of_incident());
         // This ledger takes the versioning's word for what a writer has seen.
-        if world.spec().base.config.versioning == Versioning::Dotted {
+        if world.setup().config.versioning == Versioning::Dotted {
             assert_counts(&world, &split, at(3_000), &format!("seed {seed}"));
         }
         let recount = (count_lost(&world), count_returned(&world), 0);

@@ -204,7 +204,7 @@ impl Requests {
         request.outcome = Some(world.outcome_of(record));
         request.via = record.via.map(|via| via.0);
         request.versions = versions.numbers(&record.versions);
-        let quorum = record.quorum(world.setup.base.config.quorum);
+        let quorum = record.quorum(world.setup.config.quorum);
         request.quorum = quorum.iter().map(|replica| replica.node.0).collect();
         let lacking = step.tap.lacking.iter().filter(|(read, _)| *read == op as u64);
         request.lacks = lacking.map(|(_, write)| versions.number(write)).collect();
@@ -221,7 +221,7 @@ impl Requests {
                     is_full: world.is_queue_full(via),
                 });
             // Under a sloppy quorum, any node could have taken a replica's place.
-            if world.setup.base.config.quorum.counts_stand_ins()
+            if world.setup.config.quorum.counts_stand_ins()
                 && matches!(record.outcome, Outcome::Refused(_))
             {
                 add_suspicions(request, world, record.via?, None);

@@ -1,4 +1,4 @@
-//! The released API rejects what it cannot hold, and the current one runs it everywhere.
+//! `reconnect`, `traffic`, the shop's options and load shedding, in reports, branches and the swarm.
 
 use serde_json::json;
 
@@ -6,8 +6,6 @@ use dynamo_playground::sim::futures::Futures;
 use dynamo_playground::sim::report;
 use dynamo_playground::sim::swarm::draw;
 use dynamo_playground::{Instant, Profile, Scenario, Timeline, World};
-
-const RECONNECT: &str = r#"{ "reconnect": {} }"#;
 const SUCCEEDS: &str = r#"{ "outcome": { "op": "p1", "is": "ok" } }"#;
 
 /// The put needs all three nodes, so it succeeds only if `entry` ends the partition.
@@ -21,41 +19,9 @@ fn with(entry: &str) -> String {
     )
 }
 
-fn reconnecting() -> Scenario {
-    Scenario::from_json(&with(r#""reconnect": {}"#)).unwrap()
-}
-
 #[test]
-fn the_released_parser_rejects_a_new_command_and_names_the_way_to_run_it() {
-    let error = Scenario::parse(&reconnecting().to_json()).unwrap_err();
-    assert_eq!(error.path, "script[0].reconnect");
-    assert!(error.allowed.contains("Scenario::from_json"));
-
-    let mut timeline = Timeline::new(Scenario::parse(&with(r#""heal": {}"#)).unwrap());
-    timeline.command(r#"{ "join": { "name": "D" } }"#).unwrap();
-    assert_eq!(timeline.command(RECONNECT).unwrap_err().path, "reconnect");
-    assert_eq!(timeline.world().setup().script.len(), 5);
-
-    let mut scenario = reconnecting();
-    assert!(scenario.with(RECONNECT, Instant::ZERO).is_err());
-    assert_eq!(scenario.to_json(), reconnecting().to_json());
-}
-
-#[test]
-#[should_panic = "World::from_scenario"]
-fn a_scenario_gives_no_setup_with_parts_missing() {
-    reconnecting().setup();
-}
-
-#[test]
-#[should_panic = "World::from_scenario"]
-fn a_world_gives_no_setup_with_parts_missing() {
-    World::from_scenario(&reconnecting()).setup();
-}
-
-#[test]
-fn reports_futures_and_branches_run_a_new_command() {
-    let mut timeline = Timeline::new(reconnecting());
+fn reports_futures_and_branches_run_a_reconnect() {
+    let mut timeline = Timeline::new(Scenario::from_json(&with(r#""reconnect": {}"#)).unwrap());
     for (side, is_ended) in [(json!(["A"]), true), (json!(["B"]), false), (json!(["C", "B"]), true)]
     {
         let text = with(&format!(r#""reconnect": {{ "nodes": {side} }}"#));
@@ -95,7 +61,7 @@ fn the_swarm_draws_both_forms_of_reconnect() {
 }
 
 #[test]
-fn a_turn_to_a_run_that_differs_only_in_an_added_word_equals_a_fresh_run() {
+fn a_turn_to_a_run_that_differs_only_in_one_option_equals_a_fresh_run() {
     let rush = include_str!("../../fixtures/rush.json");
     let others = [
         rush.replace(r#""load_shedding": true"#, r#""load_shedding": false"#),
@@ -119,7 +85,7 @@ fn a_turn_to_a_run_that_differs_only_in_an_added_word_equals_a_fresh_run() {
 }
 
 #[test]
-fn the_samples_of_the_added_words_keep_their_digests() {
+fn the_samples_keep_their_digests() {
     for (text, digest) in [
         (include_str!("../../fixtures/data-centres.json"), "d89094b23d8c2789"),
         (include_str!("../../fixtures/rush.json"), "ef321bbc41d195ee"),
