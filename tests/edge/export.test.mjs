@@ -5,6 +5,7 @@ import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { createServer, request } from 'node:http';
+import { dirname } from 'node:path';
 import { test } from 'node:test';
 import { gzipSync } from 'node:zlib';
 import { bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
@@ -17,6 +18,8 @@ import { Client, freePort, read, SECRET } from './support/ring.mjs';
 const SAMPLE_FILE = inRoot('tests/fixtures/released/edge/export-1.jsonl');
 const SAMPLE = readFileSync(SAMPLE_FILE, 'utf8');
 const sortedLines = (text) => text.trim().split('\n').sort();
+/** Earlier releases exported a tombstone that stood beside a value. */
+const withoutTombstones = (text) => text.replaceAll('{"deleted":true},', '');
 
 async function emptyNode(t) {
   const one = new Member(t, 'A', { port: await freePort(), data: folder(t), flags: ['--n', '1'] });
@@ -30,13 +33,16 @@ for (const commit of ['f505fc1', '31ccc51']) {
     const file = inRoot(`tests/fixtures/released/edge/export-${commit}.jsonl`);
     await ring(client, ['import', file]);
     const { stdout } = await ring(client, ['export']);
-    assert.deepEqual(sortedLines(stdout), sortedLines(readFileSync(file, 'utf8')));
+    assert.deepEqual(
+      sortedLines(stdout),
+      sortedLines(withoutTombstones(readFileSync(file, 'utf8'))),
+    );
   });
 }
 
 test('an import can be repeated in any encoding, and exports as it was', async (t) => {
   const client = await emptyNode(t);
-  assert.match((await ring(client, ['import', SAMPLE_FILE])).stderr, /6 keys: 9 versions written/);
+  assert.match((await ring(client, ['import', SAMPLE_FILE])).stderr, /6 keys: 8 versions written/);
   const windows = `\ufeff${SAMPLE.replaceAll('\n', '\r\n')}`;
   for (const input of [
     SAMPLE + SAMPLE,
@@ -46,7 +52,7 @@ test('an import can be repeated in any encoding, and exports as it was', async (
   ]) {
     assert.match((await ring(client, ['import'], { input })).stderr, / 0 versions written/);
   }
-  const ascii = SAMPLE.replace('ë', '\\u00eb');
+  const ascii = withoutTombstones(SAMPLE).replace('ë', '\\u00eb');
   assert.deepEqual(sortedLines((await ring(client, ['export'])).stdout), sortedLines(ascii));
 
   await client.delete('both');
@@ -123,6 +129,29 @@ test('an import stores all but what a key cannot take, names that, and fails', a
   const { stdout } = await ring(client, ['status']);
   assert.match(stdout, /A stores 403 keys.*A refuses versions of the key "large".*To merge/s);
   assert.equal((await client.ask('POST', '/import', { body: full[0] })).status, 409);
+});
+
+test('an export without keys replaces only a file without keys', async (t) => {
+  const [client, file] = [await emptyNode(t), `${folder(t)}/backup.jsonl`];
+  for (const backup of [SAMPLE, gzipSync(SAMPLE), `damaged${SAMPLE}`]) {
+    writeFileSync(file, backup);
+    const { code, stderr } = await tryRing(client, ['export', file]);
+    assert.match(stderr, /the ring has no keys, so .* was not replaced/);
+    assert.equal(code, 1);
+    assert.deepEqual(readFileSync(file), Buffer.from(backup));
+    assert.deepEqual(readdirSync(dirname(file)), ['backup.jsonl']);
+  }
+  writeFileSync(file, '');
+  await ring(client, ['export', file]);
+  await ring(client, ['export', file]);
+  assert.match(readFileSync(file, 'utf8'), /"keys":0/);
+});
+
+test('a ring without keys and with too few members for a read has no export', async (t) => {
+  const [{ client }] = await ringOf(t, ['A']);
+  const { status, text } = await client.ask('GET', '/export');
+  assert.equal(status, 503);
+  assert.match(text, /no keys and only 1 member, too few for a read \(R = 2\)/);
 });
 
 test('backups survive handling', async (t) => {

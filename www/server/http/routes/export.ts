@@ -1,6 +1,8 @@
 /** `GET /rings/{ring}/export`: one page of the keys of the whole ring. */
 
+import type { RingStatus } from '../../../shared/generated/api.ts';
 import { KEY_BYTES_MAX, PAGE_KEYS_MAX } from '../../../shared/generated/limits.ts';
+import { counted } from '../../../shared/prose.ts';
 import { json, notYet, Refusal } from '../answer.ts';
 import { asJson, NODE_ERRORS, object, parameter, RING, range } from '../openapi.ts';
 import { booleanIn, integerIn, queryOf } from '../query.ts';
@@ -58,6 +60,7 @@ export const exportPage: Route<RingService> = {
       const { operator } = await service.node();
       const page = await operator.scan(after, limit, booleanIn(query, 'allow_down'));
       if (page.error) throw notYet(page.error);
+      if (!after && page.records.length === 0) checkEmptyRing(operator.status());
       return json({
         records: page.records.map(isKeysOnly ? ({ key }) => encodeBytes('key', key) : encodeRecord),
         next: page.next ? encodeCursor(page.next) : undefined,
@@ -67,6 +70,17 @@ export const exportPage: Route<RingService> = {
     },
   },
 };
+
+/** A founder that has lost its folder is a ring of one node, and must not pass for its old ring. */
+function checkEmptyRing({ keys, members, r }: RingStatus): void {
+  const { length } = members.filter(({ membership }) => membership !== 'removed');
+  // With fewer than R members, each is a replica of every key.
+  if (keys > 0 || length >= r) return;
+  throw notYet(
+    `the ring has no keys and only ${counted(length, 'member')}, too few for a read (R = ${r}). ` +
+      'If this node has lost its data, ask another, and start this one with --join',
+  );
+}
 
 function encodeCursor(key: Uint8Array): string {
   return Array.from(key, (byte) => byte.toString(16).padStart(2, '0')).join('');

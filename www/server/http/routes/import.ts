@@ -148,10 +148,12 @@ interface Job {
 /** Writes the versions of one record that are missing, and adds the outcome to the result. */
 async function importRecord(job: Job, { key, versions }: KeyRecord, index: number): Promise<void> {
   const { node, r, keepsSiblings, result } = job;
-  const isDeleted = versions.every(({ deleted }) => deleted);
-  const read = isDeleted ? null : succeeded(key, await node.get(key, { ...DEFAULTS, r }));
+  // Older exports list tombstones beside values. Without a context, one would supersede nothing.
+  const values = versions.filter(({ deleted }) => !deleted);
+  const how = { ...DEFAULTS, r, trustsFallbacks: true };
+  const read = values.length > 0 ? succeeded(key, await node.get(key, how)) : null;
   const stored = read?.versions ?? [];
-  const missing = isDeleted ? [] : without(versions, stored);
+  const missing = without(values, stored);
   result.unchanged += versions.length - missing.length;
   if (!keepsSiblings && missing.length > 0 && stored.length + missing.length > 1) {
     result.refused.push({ index, missing: missing.length, reason: NOT_DOTTED });
@@ -160,10 +162,8 @@ async function importRecord(job: Job, { key, versions }: KeyRecord, index: numbe
   // Supersede the tombstone of a deleted key, and nothing else.
   const options = { ...DEFAULTS, context: stored.length === 0 ? (read?.context ?? '') : '' };
   let written = 0;
-  for (const { value, metadata, deleted } of missing.slice(0, SIBLINGS_MAX)) {
-    const reply = await (deleted
-      ? node.delete(key, options)
-      : node.put(key, value, metadata, options));
+  for (const { value, metadata } of missing.slice(0, SIBLINGS_MAX)) {
+    const reply = await node.put(key, value, metadata, options);
     if (reply.reason === 'too many siblings' || reply.reason === 'too large') continue;
     succeeded(key, reply);
     written += 1;
