@@ -4,11 +4,11 @@ import { fullText } from './refusal-text.ts';
 
 test('full nodes are grouped by cause, and an unknown cause is not blamed on the disk', () => {
   const causes: FullNode[] = [
-    { id: 1, name: 'A', cause: 'limit', limit_mib: 16 },
-    { id: 2, name: 'B', cause: 'limit', limit_mib: 512 },
-    { id: 3, name: 'C', cause: 'limit', limit_mib: 16 },
-    { id: 4, name: 'D', cause: 'low-space', limit_mib: null },
-    { id: 5, name: 'E', cause: 'unknown', limit_mib: null },
+    { id: 1, name: 'A', cause: 'limit', limit_mib: 16, deleting_helps: true },
+    { id: 2, name: 'B', cause: 'limit', limit_mib: 512, deleting_helps: true },
+    { id: 3, name: 'C', cause: 'limit', limit_mib: 16, deleting_helps: true },
+    { id: 4, name: 'D', cause: 'low-space', limit_mib: null, deleting_helps: true },
+    { id: 5, name: 'E', cause: 'unknown', limit_mib: null, deleting_helps: true },
   ];
   const groups = fullText([...'ABCDEF'], causes).split('. Also, ');
   expect(groups.map((text) => text.split(';')[0])).toEqual([
@@ -18,3 +18,17 @@ test('full nodes are grouped by cause, and an unknown cause is not blamed on the
     'E and F are full',
   ]);
 });
+
+test.each(['limit', 'low-space'] as const)(
+  '%s: deleting is advised only where it helps',
+  (cause) => {
+    const causes: FullNode[] = [
+      { id: 1, name: 'A', cause, limit_mib: 16, deleting_helps: true },
+      { id: 2, name: 'B', cause, limit_mib: 16, deleting_helps: false },
+    ];
+    const [large, small] = fullText(['A', 'B'], causes).split('. Also, ');
+    expect(large).toContain('delete some keys');
+    expect(small).not.toContain('delete');
+    expect(small).toMatch(/(raise the limit|free space).*copy the data into a new ring/);
+  },
+);

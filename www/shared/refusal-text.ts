@@ -18,7 +18,7 @@ export function fullText(names: string[], causes: FullNode[] = []): string {
   const groups = new Map<string, { node?: FullNode; names: string[] }>();
   for (const name of names) {
     const node = causes.find((one) => one.name === name && one.cause !== 'unknown');
-    const key = `${node?.cause} ${node?.limit_mib}`;
+    const key = `${node?.cause} ${node?.limit_mib} ${node?.deleting_helps}`;
     groups.set(key, { node, names: [...(groups.get(key)?.names ?? []), name] });
   }
   return [...groups.values()].map((group) => causeText(group.names, group.node)).join('. Also, ');
@@ -27,14 +27,19 @@ export function fullText(names: string[], causes: FullNode[] = []): string {
 function causeText(names: string[], node?: FullNode): string {
   const [disks, are] = names.length === 1 ? ['disk', 'is'] : ['disks', 'are'];
   const full = `${listed(names)} ${are} full`;
+  // A delete leaves a tombstone, which is as large as the record of a small value.
+  const remedies = (room: string): string =>
+    node?.deleting_helps
+      ? `delete some keys, ${room}, or add a node`
+      : `${room}, add a node, or copy the data into a new ring`;
   switch (node?.cause) {
     case 'limit':
       return (
-        `${full}, at the storage limit of ${node.limit_mib} MiB; delete some keys, or add a node. ` +
+        `${full}, at the storage limit of ${node.limit_mib} MiB; ${remedies('raise the limit')}. ` +
         'A server’s limit is set with --store-mib, or with STORE_MIB on Cloudflare'
       );
     case 'low-space':
-      return `the ${disks} of ${full}; free space there, delete some keys, or add a node`;
+      return `the ${disks} of ${full}; ${remedies('free space there')}`;
     case 'no-space':
       return `the ${disks} of ${full}, without room even to record a delete; free space there`;
     default:

@@ -56,9 +56,10 @@ export class Refusals {
 
   #logDisks(full: FullNode[], own: number): void {
     const has = (nodes: FullNode[], node: number) => nodes.some(({ id }) => id === node);
-    const added = full.filter(
-      ({ id, cause }) => cause !== this.#full.find((old) => old.id === id)?.cause,
-    );
+    const added = full.filter(({ id, cause, deleting_helps }) => {
+      const old = this.#full.find((one) => one.id === id);
+      return cause !== old?.cause || (old.deleting_helps && !deleting_helps);
+    });
     if (added.length > 0) this.#log(fullText(namesOf(added), full));
     // Another node may have stopped reporting because it is down.
     if (has(this.#full, own) && !has(full, own)) this.#log('the node has room again');

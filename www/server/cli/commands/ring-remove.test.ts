@@ -1,4 +1,7 @@
-import { afterEach, expect, test, vi } from 'vitest';
+import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
 import { RingClient } from '../ring/client.ts';
 import { main } from './ring-remove.ts';
 
@@ -52,4 +55,38 @@ test('a removal warns at once of the zone whose last node must take over', async
   const warn = vi.spyOn(console, 'error').mockReturnValue();
   await main(['F', '--no-wait']);
   expect(warn.mock.calls).toEqual([[expect.stringMatching(/128 .* of 64\. Check the room on C/)]]);
+});
+
+test.each([
+  [1, /waiting for N to hand over its last partition.*keep it running/],
+  [9, /waiting for E, and no node that it needs reports being full/],
+])('a stall at %i partitions is not blamed on a node that has room', async (partitions, cause) => {
+  const members = [
+    { name: 'E', membership: 'member', is_up: true },
+    { name: 'N', membership: 'leaving', is_up: true, partitions },
+  ];
+  const request = async () => ({ members, waiting_for: ['E'], full_nodes: [] });
+  vi.spyOn(RingClient, 'connect').mockResolvedValue({ request } as unknown as RingClient);
+  let now = 0;
+  vi.spyOn(performance, 'now').mockImplementation(() => (now += 200_000));
+  const message = await main(['N']).catch((error: Error) => error.message);
+  expect(message).toMatch(cause);
+  expect(message).not.toContain('free space');
+});
+
+test('a removal outlasts a reset of each of its connections', async () => {
+  let requests = 0;
+  const server = createServer((request, response) => {
+    if (++requests % 2 === 1) return void request.socket.destroy();
+    const members = [{ name: 'N', membership: requests > 6 ? 'removed' : 'member', is_up: true }];
+    response.end(JSON.stringify({ ring: 'r', members }));
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  onTestFinished(() => void server.close());
+  vi.stubEnv('DYNAMO_SECRET', 'f'.repeat(32));
+  onTestFinished(() => void vi.unstubAllEnvs());
+  const log = vi.spyOn(console, 'log').mockReturnValue();
+  vi.spyOn(console, 'error').mockReturnValue();
+  await main(['N', '--url', `127.0.0.1:${(server.address() as AddressInfo).port}`]);
+  expect(log).toHaveBeenCalledWith(expect.stringMatching(/^Removed N/));
 });

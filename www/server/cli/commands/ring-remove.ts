@@ -96,7 +96,10 @@ async function follow(
   let [fewest, movedAt, forcedAt] = [Infinity, performance.now(), 0];
   let wasDown: boolean | undefined;
   for (;;) {
-    const status = await client.request<Status>('GET', '/members');
+    const status = await client.request<Status>('GET', '/members').catch((error: Error) => {
+      const advice = 'Follow it with `ring status`, through any node';
+      throw new Mistake(`${error.message}. The removal of ${name} continues. ${advice}`);
+    });
     const member = status.members.find((one) => one.name === name);
     const { membership, partitions = 0, is_up } = member ?? {};
     if (membership === 'removed') return { status, wasDown };
@@ -130,8 +133,13 @@ function otherCause(name: string, status: Status, isDown: boolean, isAtLast: boo
   if (full.length > 0) return `${receivers}: ${fullText(full, status.full_causes)}`;
   if (isAtLast && full_nodes.length > 0)
     return `waiting to deliver its hints: ${fullText(full_nodes, status.full_causes)}`;
-  const check = `${receivers}: check the free space and the logs there`;
-  if (!isDown) return `${check}, and that ${name} is not refilling`;
+  const slow =
+    'Transfers yield to client requests, so reduce the load or wait. If nothing moves on an idle ' +
+    'ring, read the nodes’ logs';
+  if (isAtLast)
+    return `waiting for ${name} to hand over its last partition and its hints, so keep it running. ${slow}`;
+  const cause = `${receivers}, and no node that it needs reports being full. ${slow}`;
+  if (!isDown) return `${cause}, and check that ${name} is not refilling`;
   const advice = `only ${name} has the data: restart it, or use --force`;
-  return `${check}. If the other replicas are refilling, ${advice}`;
+  return `${cause}. If the other replicas are refilling, ${advice}`;
 }

@@ -28,6 +28,7 @@ Exit status: 0 on success, 1 if the operation failed, 2 for invalid arguments or
 
 /** The pauses before each retry of a request that a busy or changing ring could not serve. */
 const RETRY_MS = [250, 500, 1_000, 2_000, 4_000];
+const RESET_RETRY_MS = [100, 500, 1_000];
 const TRANSIENT = [429, 502, 503, 504];
 const TIMEOUT_MS = 60_000;
 
@@ -38,6 +39,9 @@ export type ConnectionFlags = { [Name in keyof typeof CONNECTION_OPTIONS]?: stri
 
 /** A request whose body may have been too large for a proxy in front of the node. */
 export class BodyRefused extends Mistake {}
+
+/** The connection broke, as when a node closes an idle one just as a request leaves. */
+class ConnectionReset extends Mistake {}
 
 /** An error response of a node, which may say more than its message. */
 export class ErrorResponse extends Mistake {
@@ -75,7 +79,7 @@ export class RingClient {
     const socket = socketUrl('url', address, named ?? 'any');
     const base = socket.replace(/^ws/, 'http').replace(/\/rings\/[^/]+\/socket.*$/, '');
     if (named) return new RingClient(`${base}/rings/${named}`, secret, signal);
-    const { status, json } = await send('GET', `${base}/health`, { signal });
+    const { status, json } = await sendAgainIfReset('GET', `${base}/health`, { signal });
     // The releases without `/health` respond with 404.
     if (!json?.ring && status >= 300 && status !== 404)
       throw new Mistake(json?.error ?? foreignStatus(base, status));
@@ -92,7 +96,11 @@ export class RingClient {
   async request<T>(method: string, path: string, body?: string, pauses = RETRY_MS): Promise<T> {
     const [headers, signal] = [{ Authorization: `Bearer ${this.#secret}` }, this.#signal];
     for (let attempt = 0; ; attempt++) {
-      const { status, json } = await send(method, this.#url + path, { headers, body, signal });
+      const { status, json } = await sendAgainIfReset(method, this.#url + path, {
+        headers,
+        body,
+        signal,
+      });
       if (status < 300 && json) return json as T;
       if (status === 413) {
         const size = `${Buffer.byteLength(body ?? '')} bytes`;
@@ -133,6 +141,19 @@ function foreignStatus(url: string, status: number): string {
   return `${url} returned status ${status} without JSON${advice}`;
 }
 
+/** Repeats an idempotent request whose connection was reset. */
+async function sendAgainIfReset(...request: Parameters<typeof send>): ReturnType<typeof send> {
+  for (const pause of RESET_RETRY_MS) {
+    try {
+      return await send(...request);
+    } catch (error) {
+      if (!(error instanceof ConnectionReset)) throw error;
+    }
+    await sleep(pause);
+  }
+  return send(...request);
+}
+
 /** Uses `node:http`, because `fetch` refuses some ports on which a node may listen. */
 async function send(
   method: string,
@@ -157,8 +178,8 @@ async function send(
     if (error instanceof SyntaxError) return { status };
     const { message, code } = error as NodeJS.ErrnoException;
     const text = `cannot reach ${new URL(url).origin}: ${message || code}`;
+    if (code !== 'EPIPE' && code !== 'ECONNRESET') throw new Mistake(text);
     // A proxy that refuses a body may close the connection before its 413 can be read.
-    const isCutOff = body !== undefined && (code === 'EPIPE' || code === 'ECONNRESET');
-    throw isCutOff ? new BodyRefused(text) : new Mistake(text);
+    throw body === undefined ? new ConnectionReset(text) : new BodyRefused(text);
   }
 }
