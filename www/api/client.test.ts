@@ -22,6 +22,9 @@ const REPLIES = {
   otherServer: () => new Response('<h1>Welcome</h1>'),
   written: () => new Response(null, { status: 204, headers: CONTEXT }),
   milk: () => new Response('milk', { headers: CONTEXT }),
+  missing: () => Response.json({}, { status: 404, headers: { 'X-Dynamo-Deleted': 'false' } }),
+  dotted: () => Response.json({ versioning: 'dotted' }),
+  timestamps: () => Response.json({ versioning: 'last-write-wins' }),
   siblings: () => {
     const all = [sibling('1'), sibling('', true), sibling('2'), sibling('1')];
     return Response.json(all, { status: 300, headers: CONTEXT });
@@ -32,15 +35,17 @@ type Reply = keyof typeof REPLIES;
 /** A client of the nodes a and b, whose requests get these replies in turn. */
 function scripted(replies: Reply[], options: Partial<ClientOptions<unknown>> = {}) {
   const sent: string[] = [];
+  const queries: URLSearchParams[] = [];
   vi.stubGlobal('fetch', async (url: string, init: RequestInit) => {
     const request = new Request(url, init);
     const context = request.headers.get('X-Dynamo-Context') ?? '-';
     const reply = REPLIES[replies[sent.length]!];
     sent.push(`${new URL(url).host} ${init.method} ${context} ${await request.text()}`.trim());
+    queries.push(new URL(url).searchParams);
     return reply();
   });
   const all = { nodes: ['a', 'b'], ring: 'r', secret: 'f'.repeat(32), attempts: 1, ...options };
-  return { client: new Client(all), sent };
+  return { client: new Client(all), sent, queries };
 }
 
 test.each<[Reply[], boolean, number]>([
@@ -75,6 +80,41 @@ test('a retried delete keeps the context of its one read', async () => {
   const { client, sent } = scripted(['milk', 'reset', 'refused', 'written'], { attempts: 2 });
   await client.delete('k');
   expect(sent).toEqual(['a GET -', 'a DELETE ctx', 'b DELETE ctx', 'a DELETE ctx']);
+});
+
+test('only an update, and a get that asks for it, trust fallback nodes', async () => {
+  const replies: Reply[] = ['missing', 'missing', 'missing', 'written', 'milk', 'written'];
+  const { client, queries } = scripted(replies);
+  await client.get('k');
+  await client.get('k', { trustFallbacks: true });
+  await client.update('k', () => 1);
+  await client.delete('k');
+  expect(queries.map((query) => query.get('pr'))).toEqual([null, '0', '0', null, null, null]);
+});
+
+test.each(['update', 'delete'])('%s writes nothing if its read fails', async (method) => {
+  const { client, sent } = scripted(['unavailable', 'unavailable']);
+  const call = method === 'update' ? client.update('k', () => 1) : client.delete('k');
+  await expect(call).rejects.toMatchObject({ status: 503, definite: true });
+  expect(sent).toEqual(['a GET -', 'b GET -']);
+});
+
+test('a delete that finds nothing writes only under last write wins', async () => {
+  const dotted = scripted(['missing', 'dotted', 'missing']);
+  for (const key of 'kl') expect(await dotted.client.delete(key)).toEqual({ context: '' });
+  expect(dotted.sent).toEqual(['a GET -', 'a GET -', 'a GET -']);
+  const timestamps = scripted(['missing', 'timestamps', 'written']);
+  await timestamps.client.delete('k');
+  expect(timestamps.sent.at(-1)).toBe('a DELETE -');
+});
+
+test.each([
+  [600, '400'],
+  [10_000, null],
+])('a client that waits %i ms gives a read the timeout %s', async (timeoutMs, expected) => {
+  const { client, queries } = scripted(['missing'], { timeoutMs });
+  await client.get('k');
+  expect(queries[0]?.get('timeout_ms')).toBe(expected);
 });
 
 test('a value that the codec cannot represent is an error', async () => {

@@ -3,7 +3,7 @@
 import { assertDescribed } from '../../../../tests/edge/support/described.mjs';
 import type { Reply, Version } from '../../../shared/peer';
 import { openapi } from '../openapi';
-import type { RequestOptions, RingNode, RingService } from '../service';
+import type { RequestOptions, RingNode, RingOperator, RingService } from '../service';
 import { RING_ROUTES, ringApi } from './api';
 
 export const SECRET = '00112233445566778899aabbccddeeff';
@@ -25,6 +25,7 @@ export const bytes = (text: string) => new TextEncoder().encode(text);
 /** Answers every call with the same reply, and keeps what it was asked. */
 export class Fake implements RingNode {
   readonly n = 3;
+  versioning = 'dotted';
   readonly asked: unknown[] = [];
   readonly reply: Partial<Reply> | Error;
 
@@ -49,8 +50,9 @@ export class Fake implements RingNode {
     return this.#answer('get', text(key), how);
   }
 
-  get operator(): never {
-    throw new Error('the operator routes are tested on real nodes, in tests/edge');
+  /** The operator routes are tested on real nodes, in tests/edge. */
+  get operator(): RingOperator {
+    return { status: () => ({ versioning: this.versioning }) } as RingOperator;
   }
 
   view() {

@@ -27,6 +27,12 @@ const KEY = parameter('path', 'key', `1 to ${KEY_BYTES_MAX} bytes, percent-encod
 });
 const R = parameter('query', 'r', 'Replicas that must reply to the read, at most N', range);
 const W = parameter('query', 'w', 'Replicas that must acknowledge the write, at most N', range);
+const PR = parameter(
+  'query',
+  'pr',
+  'With 0, the read may return 404 although only fallback nodes have replied',
+  { type: 'integer', enum: [0] },
+);
 const TIMEOUT = parameter('query', 'timeout_ms', 'How long to wait', range(TIMEOUT_MS_MAX));
 const CONTEXT = parameter('header', 'X-Dynamo-Context', 'The versions that this write supersedes');
 
@@ -43,6 +49,7 @@ const get: Operation<RingService> = {
   summary: 'Get a value',
   parameters: [
     R,
+    PR,
     TIMEOUT,
     parameter('header', 'If-None-Match', 'Return 304 if the value has one of these tags'),
     parameter('header', 'If-Match', 'Return 412 if the value has none of these tags'),
@@ -63,8 +70,9 @@ const get: Operation<RingService> = {
     412: failed('The value’s ETag does not match If-Match', header('ETag')),
   },
   async handle(call, service) {
-    const { node, key, options } = await parse(call, service);
-    const reply = await node.get(key, options).catch(badRequest);
+    const { node, key, options } = await parse(call, service, ['pr']);
+    const trustsFallbacks = trustsFallbacksIn(call.url.searchParams);
+    const reply = await node.get(key, { ...options, trustsFallbacks }).catch(badRequest);
     if (reply.outcome === 'failed') return failure(reply);
     const { versions = [], tag = '', context } = reply;
     const isJson = versions.length > 1 && prefersJson(call.request.headers.get('Accept'));
@@ -97,7 +105,9 @@ const put: Operation<RingService> = {
 
 const remove: Operation<RingService> = {
   summary: 'Delete a value',
-  description: 'Without a context, the node reads the key and deletes the versions that it finds.',
+  description:
+    'Without a context, the node reads the key and deletes the versions that it finds. If it ' +
+    'finds none, it writes nothing, except under last write wins.',
   parameters: [R, W, TIMEOUT, CONTEXT],
   responses: WRITE_RESPONSES,
   async handle(call, service) {
@@ -110,7 +120,12 @@ const remove: Operation<RingService> = {
       // Even a timeout is definite here, because nothing has been written.
       if (read.outcome === 'failed') return failure({ ...read, definite: true });
       context = read.context ?? '';
-      timeoutMs &&= Math.max(1, Math.ceil(deadline - performance.now()));
+      // Only a timestamp lets a tombstone supersede a version that the read has not seen.
+      if (!context && node.operator.status().versioning !== 'last-write-wins')
+        return writeResponse(read);
+      // A read that finds no value may take the whole timeout, so the write then gets its own.
+      if (read.versions?.some(({ deleted }) => !deleted))
+        timeoutMs &&= Math.max(1, Math.ceil(deadline - performance.now()));
     }
     const reply = await node.delete(key, { ...options, context, timeoutMs }).catch(badRequest);
     const isRefused = reply.reason === 'disk full' && reply.definite;
@@ -135,9 +150,9 @@ export const keyInQuery: Route<RingService> = {
   ...operations,
 };
 
-async function parse({ request, url }: Call, service: RingService) {
+async function parse({ request, url }: Call, service: RingService, more: string[] = []) {
   const key = keyOf(/^\/rings\/[^/]+\/keys\/(.*)/.exec(url.pathname)?.[1], url.search);
-  const query = queryOf(url, ['key', 'r', 'w', 'timeout_ms']);
+  const query = queryOf(url, ['key', 'r', 'w', ...more, 'timeout_ms']);
   const node = await service.node();
   const options: RequestOptions = {
     context: request.headers.get('X-Dynamo-Context') ?? '',
@@ -146,6 +161,13 @@ async function parse({ request, url }: Call, service: RingService) {
     timeoutMs: integerIn(query, 'timeout_ms', TIMEOUT_MS_MAX),
   };
   return { node, key, options };
+}
+
+function trustsFallbacksIn(query: URLSearchParams): boolean {
+  const found = query.get('pr');
+  if (found === null || found === '0') return found === '0';
+  const allowed = '0, which trusts fallback nodes; leave it out to require a primary replica';
+  throw new Refusal(400, `pr: found ${found || 'nothing'}, allowed ${allowed}`);
 }
 
 function checkSize(value: Uint8Array, metadata: Record<string, string>): void {
