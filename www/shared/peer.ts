@@ -55,6 +55,8 @@ export interface RequestOptions {
   r: number;
   w: number;
   timeoutMs: number;
+  /** Whether a get may say "not found" although only fallback nodes have responded. */
+  trustsFallbacks?: boolean;
 }
 
 /** One health check of a ring. `runCheck` drives it. */
@@ -65,7 +67,7 @@ export interface HealthCheck {
   onLocation(node: number, zone: string, links: Uint32Array, sockets: Uint32Array): void;
   onAbsence(
     node: number,
-    kind: 'silent' | 'down' | 'erased' | 'incompatible' | 'withholding',
+    kind: 'silent' | 'down' | 'erased' | 'incompatible',
     problem: string,
   ): void;
   /** Whether a node has restarted, or has changed its view, during the check. */
@@ -110,7 +112,7 @@ export interface Peer {
     timeoutMs?: number,
   ): number;
   delete(key: Uint8Array, context: string, w: number, timeoutMs?: number): number;
-  get(key: Uint8Array, r: number, timeoutMs?: number): number;
+  get(key: Uint8Array, r: number, timeoutMs?: number, trustsFallbacks?: boolean): number;
   join(via: number): void;
   /** Forces a removal. If the node is down, that gives up the partitions that only it has. */
   leave(node: number): void;
@@ -132,10 +134,6 @@ export interface Peer {
   takeUnzonedLinks(): ArrayLike<number>;
   /** Makes the node join again whenever another node removes it. */
   resistRemoval(): void;
-  /** Whether this removed node keeps its data, which could bring deleted keys back. */
-  isWithholding(): boolean;
-  /** Makes a removed node hand over all its data, however late it has returned. */
-  handOverAll(): void;
   /** Returns the ids of a key's replicas. */
   replicasOf(key: Uint8Array): ArrayLike<number>;
   /** Makes a founder admit no node for so long, unless a member of an existing ring contacts it. */

@@ -44,6 +44,12 @@ export function settingsIn(source: RingSettings): RingSettings {
 export const areSame = (one: RingSettings, other: RingSettings): boolean =>
   NAMES.every((name) => one[name] === other[name]);
 
+/** Logs that a real node ignores `reap_after_ms`, if its settings have that. */
+export function logIgnoredSetting(config: object | undefined, log: (line: string) => void): void {
+  if (config && 'reap_after_ms' in config)
+    log('reap_after_ms is ignored, because real nodes keep tombstones for good');
+}
+
 /** Returns N, R and W, and the other settings that are not the defaults. */
 export function settingsText(settings: RingSettings): string {
   const modes = (Object.keys(MODES) as Mode[])

@@ -6,6 +6,11 @@ import { gunzipSync, gzipSync } from 'node:zlib';
 import { inRoot } from '../../../tools/lib/paths.mjs';
 
 const RELEASE = '906b491';
+/** Facts that were broken on purpose, which Upgrading lists. Empty it when `RELEASE` moves. */
+const DELIBERATE_BREAKS = [
+  // Real nodes keep their tombstones, so a removed node has no reason to withhold its data.
+  /\b(is_)?withholding\b/,
+];
 
 /** `RECORD_INTERFACES=COMMIT` also saves the facts, for a new release. It overwrites no file. */
 export function assertReleased(name, facts, { atLeast }) {
@@ -16,7 +21,9 @@ export function assertReleased(name, facts, { atLeast }) {
   const released = String(gunzipSync(readFileSync(fileOf(RELEASE)))).split('\n');
   assert.ok(released.length >= atLeast, `only ${released.length} facts were released`);
   assert.deepEqual(
-    released.filter((fact) => !current.has(fact)),
+    released.filter(
+      (fact) => !current.has(fact) && !DELIBERATE_BREAKS.some((one) => one.test(fact)),
+    ),
     [],
   );
 }

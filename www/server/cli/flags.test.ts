@@ -30,3 +30,7 @@ test('--advertise adds the path of the socket unless a WebSocket URL has a path'
   expect(read('--advertise', 'wss://host').advertise).toBe('wss://host/rings/t/socket');
   expect(read('--advertise', 'wss://host/mapped').advertise).toBe('wss://host/mapped');
 });
+
+test('--hand-over is refused with the reason', () => {
+  expect(() => read('--hand-over')).toThrow(/always hands over all its data. Leave it out/);
+});

@@ -30,7 +30,6 @@ export interface NodeFlags {
   storeMib: number;
   advertise?: string;
   allowsFaults: boolean;
-  handsOver: boolean;
   /** As a scenario's; only what was given. */
   config: Record<string, number | string | boolean>;
 }
@@ -67,8 +66,6 @@ export const usage = (
   --lan                allow a --listen address other than loopback
   --allow-faults       let anybody with the secret kill this node, erase its journal and
                        partition it, as the Live ring page does
-  --hand-over          let a removed node hand over all its data, however late it returns.
-                       Keys that were deleted in its absence may come back
   --world              serve POST /run instead, which runs a scenario and returns its result
 
 These settings must be the same on every node. A node stores them, and uses them again if you
@@ -100,7 +97,6 @@ const OPTIONS = {
   origin: { type: 'string', multiple: true },
   lan: { type: 'boolean' },
   'allow-faults': { type: 'boolean' },
-  'hand-over': { type: 'boolean' },
   world: { type: 'boolean' },
 } as const;
 
@@ -120,13 +116,17 @@ const NODES_OWN = [
   'quorum',
   'read-repair',
   'allow-faults',
-  'hand-over',
 ] as const;
 
 const RING = /^[a-z0-9-]{1,32}$/;
 const NAME = /^[A-Za-z0-9_-]{1,16}$/;
 
 export function readFlags(args: string[]): WorldFlags | NodeFlags {
+  if (args.includes('--hand-over')) {
+    throw new BadFlag(
+      '--hand-over no longer exists, because a removed node always hands over all its data. Leave it out',
+    );
+  }
   const { values } = parseFlags({ args, options: OPTIONS });
   const listen = address('listen', required('listen', values.listen, 'HOST:PORT'));
   if (!values.lan && !isLoopback(listen.host)) {
@@ -166,7 +166,6 @@ export function readFlags(args: string[]): WorldFlags | NodeFlags {
   }
   Object.assign(config, modesOf(values));
   const allowsFaults = values['allow-faults'] ?? false;
-  const handsOver = values['hand-over'] ?? false;
   const storeMib = storeMibOf(values['store-mib'] ?? `${STORE_MIB_MAX}`);
   const network = { zone, listen, join, origins, advertise };
   return {
@@ -179,7 +178,6 @@ export function readFlags(args: string[]): WorldFlags | NodeFlags {
     storeMib,
     config,
     allowsFaults,
-    handsOver,
   };
 }
 

@@ -10,6 +10,9 @@ export function isSoleFounder({ membership, members }: RingStatus): boolean {
   return membership === 'member' && members.length === 1;
 }
 
+/** Returns whether the node stores any key, even a deleted one. */
+export const hasData = ({ keys, deleted_keys }: RingStatus): boolean => keys + deleted_keys > 0;
+
 /**
  * Returns whether a journal holds only an empty ring of one node, whatever its settings.
  * Throws like `checkJoin` if that ring has data.
@@ -30,20 +33,20 @@ export function isUnusedRing(
   const [status, damagedAt] = [peer.status(), peer.journalDamagedAt()];
   peer.free();
   checkJoin(flags, status);
-  return isSoleFounder(status) && status.keys === 0 && damagedAt === undefined;
+  return isSoleFounder(status) && !hasData(status) && damagedAt === undefined;
 }
 
 /** Returns whether the node has only an empty ring of its own, which it founded in another zone. */
 export function isUnusedInOtherZone(peer: Peer, zone: string | undefined): boolean {
   const status = peer.status();
-  const isUnused = isSoleFounder(status) && status.keys === 0;
+  const isUnused = isSoleFounder(status) && !hasData(status);
   const isOther = peer.statusDetails().zones[0]?.name !== zone;
   return isUnused && isOther && peer.journalDamagedAt() === undefined;
 }
 
 /** Refuses `--join` if it would mix the data of two rings. */
 export function checkJoin({ name, data, join }: NodeFlags, status: RingStatus): void {
-  if (join.length === 0 || !isSoleFounder(status) || status.keys === 0) return;
+  if (join.length === 0 || !isSoleFounder(status) || !hasData(status)) return;
   throw new BadFlag(
     `${name} cannot join: it has founded a ring of its own, and ${data} holds data of that ring. ` +
       'Start it without --join and save the data with `ring export`. Then join with an empty ' +

@@ -74,9 +74,7 @@ function* changes(before: RingStatus | undefined, now: Status): Generator<string
       : 'the refill is complete';
   }
   if (now.membership === before?.membership) return;
-  // The host logs why a node withholds its data.
-  if (now.membership === 'leaving' && !now.is_withholding)
-    yield 'leaving the ring; keep it running to transfer its data';
+  if (now.membership === 'leaving') yield 'leaving the ring; keep it running to transfer its data';
   if (now.membership === 'removed')
     yield 'removed from the ring; it holds no data and can be stopped';
 }

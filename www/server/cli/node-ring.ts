@@ -5,6 +5,7 @@ import { rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { PeerHost } from '../../shared/host/peerhost.ts';
 import type { PeerClass } from '../../shared/peer.ts';
+import { logIgnoredSetting } from '../../shared/ring-settings.ts';
 import { DRAIN_MS, drainer } from '../adapters/node/drain.ts';
 import { writeWhole } from '../adapters/node/durable.ts';
 import { httpServer } from '../adapters/node/http.ts';
@@ -17,7 +18,7 @@ import { ringApi } from '../http/routes/api.ts';
 import type { RingNode } from '../http/service.ts';
 import { stopBecause } from './ending.ts';
 import { BadFlag, type NodeFlags } from './flags.ts';
-import { checkJoin, isSoleFounder, isUnusedInOtherZone, isUnusedRing } from './founder.ts';
+import { checkJoin, hasData, isSoleFounder, isUnusedInOtherZone, isUnusedRing } from './founder.ts';
 import { watchMembership } from './membership-watch.ts';
 import { listening } from './node-listen.ts';
 import { copySecret, displacesCopy, nodeSecret, secretAdvice } from './node-secret.ts';
@@ -34,7 +35,7 @@ const CHECK_MS = 1_000;
 const PAGE = 'http://127.0.0.1:5173';
 
 export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void> {
-  const { ring, name, zone, data, allowsFaults, handsOver } = flags;
+  const { ring, name, zone, data, allowsFaults } = flags;
   const {
     grace_ms = GRACE_MS,
     stall_ms,
@@ -73,6 +74,8 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   const address = flags.advertise ?? `ws://${at}/rings/${ring}/socket`;
   const found = flags.join.length === 0;
   let config: object = { ...flags.config, ...timers };
+  const log = (line: string): void => console.error(`${name}: ${line}`);
+  logIgnoredSetting(config, log);
   const own = { ring, secret, name, zone, address, kept_mib_max: flags.storeMib };
   const options = (mayFound: boolean) =>
     JSON.stringify({ ...own, found: found && mayFound, config });
@@ -85,7 +88,6 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     name,
     runtime: 'process',
     allowsFaults,
-    handsOver,
     make: (bytes, mayFound) => {
       isNew = bytes.length === 0;
       const peer = open(bytes, options(mayFound));
@@ -111,7 +113,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
       console.error(`✕ --name: ${found}, allowed an unused name`);
       void end(2);
     },
-    log: (line) => console.error(`${name}: ${line}`),
+    log,
   });
   let isCopyDue = displacesCopy(flags, secret);
   if (!isCopyDue) hasWrittenSecret ||= copySecret(flags, secret);
@@ -146,8 +148,8 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   /** An empty journal accepts any secret, so only other members or stored keys prove this one. */
   function replaceCopy(): void {
     if (!isCopyDue || !host?.isRunning()) return;
-    const { members, keys } = host.operator.status();
-    isCopyDue = members.length <= 1 && keys === 0;
+    const status = host.operator.status();
+    isCopyDue = status.members.length <= 1 && !hasData(status);
     if (!isCopyDue) copySecret(flags, secret);
   }
 

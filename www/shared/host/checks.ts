@@ -2,7 +2,6 @@
 
 import type { RingCheck } from '../generated/api.ts';
 import { runCheck, type SendProbe } from '../observer/health-check.ts';
-import type { Withheld } from '../observer/protocol.ts';
 import type { Peer } from '../peer.ts';
 
 export interface ChecksHost {
@@ -34,18 +33,18 @@ export class Checks {
   }
 
   /** Checks the whole ring. Rejects if this node cannot do that. */
-  async run(): Promise<RingCheck & { withheld: Withheld[] }> {
+  async run(): Promise<RingCheck> {
     const { call, sendProbe, unavailable } = this.#host;
     if (this.#running >= CHECKS_MAX) throw unavailable('the node is running too many checks');
     for (let attempt = 1; ; attempt++) {
       const check = call((peer) => peer.newCheck());
       this.#running += 1;
       try {
-        const withheld = await runCheck(check, sendProbe);
+        await runCheck(check, sendProbe);
         const result = check.result();
         if (result.members === 0) throw unavailable(result.problem ?? '');
         const isFinal = result.status !== 'unknown' || !check.hasChanged();
-        if (isFinal || attempt === ATTEMPTS_MAX) return { ...result, withheld };
+        if (isFinal || attempt === ATTEMPTS_MAX) return result;
       } finally {
         this.#running -= 1;
         check.free();

@@ -10,14 +10,13 @@ import { withZoneAdvice } from '../links/rejection.ts';
 import { Agent, type AgentOptions } from '../observer/agent.ts';
 import { type FaultState, Faults, type FaultTarget } from '../observer/faults.ts';
 import type { Dial, Peer, PeerClass, Reply, RequestOptions } from '../peer.ts';
-import { withheldBy, withholdingText } from '../removal-text.ts';
 import { isTrap } from '../trap.ts';
 import { type NodeZones, zonesOfNodes } from '../zones.ts';
 import { Driver, type JournalWriter } from './driver.ts';
 import { Operator } from './operator.ts';
 import { OutageLog } from './outages.ts';
 import { Refusals, withAdvice } from './refusals.ts';
-import { failed, REQUESTS_MAX, Requests } from './requests.ts';
+import { failed, READ_GRACE_MS, REQUESTS_MAX, Requests } from './requests.ts';
 import { type JournalReader, Scrubber } from './scrubber.ts';
 import { Undialled } from './undialled.ts';
 import { viewOf } from './view.ts';
@@ -60,8 +59,6 @@ export interface HostOptions extends AgentOptions {
   onLinked?: () => void;
   /** Whether a node that was removed before this start joins again. */
   rejoins?: boolean;
-  /** Whether a removed node hands over all its data, however late it has returned. */
-  handsOver?: boolean;
   /** The member to join through. Any linked node serves if that one has not done so soon. */
   seed?: number;
   /** The members that an earlier host of this node knew, in case all have lost their disks. */
@@ -301,8 +298,9 @@ export class PeerHost {
     return this.#request((peer) => peer.delete(key, context, w, timeoutMs), timeoutMs);
   }
 
-  get(key: Uint8Array, { r, timeoutMs }: RequestOptions) {
-    return this.#read((peer) => peer.get(key, r, timeoutMs), timeoutMs);
+  get(key: Uint8Array, { r, timeoutMs, trustsFallbacks }: RequestOptions) {
+    const submit = (peer: Peer): number => peer.get(key, r, timeoutMs, trustsFallbacks);
+    return this.#read(submit, timeoutMs && timeoutMs + READ_GRACE_MS);
   }
 
   view(): object {
@@ -383,7 +381,6 @@ export class PeerHost {
       zonesOfNodes(this.#formerMembers, this.#formerZones),
     );
     if (this.#options.classRole) peer.resistRemoval();
-    if (this.#options.handsOver) peer.handOverAll();
     return peer;
   }
 
@@ -392,10 +389,10 @@ export class PeerHost {
     this.#peer = peer;
     this.#incarnation = Math.random();
     this.#startedAt = Date.now();
-    const { membership, keys, hints } = peer.status();
-    const mayRejoin = !peer.isMember() && keys + hints === 0 && this.#options.rejoins === true;
+    const { membership, keys, deleted_keys, hints } = peer.status();
+    const isEmpty = keys + deleted_keys + hints === 0;
+    const mayRejoin = !peer.isMember() && isEmpty && this.#options.rejoins === true;
     this.#isJoining = membership === 'joining' || mayRejoin;
-    let wasWithholding = false;
     let wasMember = peer.isMember();
     // A page shows a worker's log as warnings, and draws its suspicions anyway.
     const outages = this.#options.runtime === 'worker' ? null : new OutageLog(log);
@@ -420,10 +417,6 @@ export class PeerHost {
         this.#refusals.update(peer);
         outages?.update(peer);
         this.#tellOnce(peer.zoneError());
-        const isWithholding = !isMember && peer.isWithholding();
-        if (isWithholding && !wasWithholding)
-          this.#tellOnce(withholdingText(this.#options.runtime, withheldBy(peer.status())));
-        wasWithholding = isWithholding;
       },
       stallMs,
       onStall: () => {
@@ -501,7 +494,9 @@ export class PeerHost {
   #refusal(): Reply | null {
     if (!this.#peer) return failed(0, this.#whyDown(), true);
     if (!this.#peer.isMember()) {
-      const state = this.#isJoining ? 'has not joined the ring yet' : 'was removed from the ring';
+      const isLeaving = this.#peer.status().membership === 'leaving';
+      const departure = isLeaving ? 'is leaving the ring' : 'was removed from the ring';
+      const state = this.#isJoining ? 'has not joined the ring yet' : departure;
       return failed(0, `the node ${state}`, true);
     }
     const reason = this.#stall();

@@ -4,6 +4,8 @@ import type { Reply } from '../peer.ts';
 import { REAL_TIME, type Timers } from './clock.ts';
 
 export const REQUESTS_MAX = 1_024;
+/** A node may decide on "not found" only at a read's timeout, so its host waits this much longer. */
+export const READ_GRACE_MS = 1_000;
 /** The node itself replies long before. This is for one that does not. */
 const DEFAULT_TIMEOUT_MS = 60_000;
 

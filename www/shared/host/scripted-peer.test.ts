@@ -26,7 +26,14 @@ afterEach(() => vi.useRealTimers());
 
 /** Starts node 1. A test changes `status` and the node's methods. */
 async function started(given: object = {}, options: Partial<HostOptions> = {}, methods = {}) {
-  const status = { membership: 'member', keys: 0, hints: 0, members: [member(1)], ...given };
+  const status = {
+    membership: 'member',
+    keys: 0,
+    deleted_keys: 0,
+    hints: 0,
+    members: [member(1)],
+    ...given,
+  };
   const idle = { packets: [], replies: [], dials: [], wakeInMs: null };
   let requests = 0;
   const peer = {
@@ -60,8 +67,6 @@ async function started(given: object = {}, options: Partial<HostOptions> = {}, m
     setFormerMembers: vi.fn(),
     zoneError: vi.fn(),
     givenZone: () => '',
-    isWithholding: () => false,
-    handOverAll: vi.fn(),
     deferJoins: vi.fn(),
     claimsZones: vi.fn(),
     expectZones: vi.fn(),
@@ -119,6 +124,7 @@ test.each([
   [{ membership: 'left' }, false, false],
   [{ membership: 'left' }, true, true],
   [{ membership: 'left', keys: 1, hints: 1 }, true, false],
+  [{ membership: 'left', deleted_keys: 1 }, true, false],
   [{ membership: 'member' }, true, false],
 ])('a node with %j and rejoins = %s joins: %s', async (status, rejoins, joins) => {
   const { host, link, asked } = await started(status, { rejoins });
@@ -142,6 +148,22 @@ test.each([
   await pass(0);
   link(2);
   expect([asked(), host.hasLeft()]).toEqual([joins ? '2' : '', !joins]);
+});
+
+test('a node that is still leaving does not say that it was removed', async () => {
+  const { host } = await started({ membership: 'leaving', keys: 1 });
+  expect((await host.get(KEY, HOW)).error).toBe('the node is leaving the ring');
+});
+
+test('a read gets the reply that the node gives at its timeout, or else fails soon', async () => {
+  const { host, peer, idle } = await started();
+  const reads = [1, 2].map(() => host.get(KEY, { ...HOW, timeoutMs: 300, trustsFallbacks: true }));
+  expect(peer.get).toHaveBeenCalledWith(KEY, 0, 300, true);
+  await pass(350);
+  peer.pump.mockReturnValueOnce({ ...idle, replies: [{ request: 1, outcome: 'got' }] });
+  host.operator.status();
+  await pass(1_000);
+  expect(await Promise.all(reads)).toMatchObject([{ outcome: 'got' }, { outcome: 'failed' }]);
 });
 
 test('1,024 requests can wait, and the next is refused definitely', async () => {

@@ -25,7 +25,6 @@ function agentWith(allowsFaults = false) {
     get: vi.fn(() => ++requests),
     watch: vi.fn(),
     report: vi.fn(),
-    isWithholding: () => false,
   };
   const node = { peer, incarnation: 5, reply: { outcome: 'get' } as object };
   const host = {

@@ -65,6 +65,8 @@ const ARGUMENTS = {
     client: z.optional(z.string(CLIENT).check(z.maxLength(CLIENT_CHARS_MAX, CLIENT))),
     /** The quorum of a get. By default, the ring's R. */
     r: z.optional(z.uint32('a whole number')),
+    /** Whether a get may say "not found" although only fallback nodes have responded. */
+    trustsFallbacks: flag,
     /** Whether the response to a put has a `receipt`. */
     withReceipt: flag,
   }),

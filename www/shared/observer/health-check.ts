@@ -2,7 +2,7 @@
 
 import type { HealthCheck } from '../peer.ts';
 import { NoResponse } from './calls.ts';
-import type { ProbeResult, Withheld } from './protocol.ts';
+import type { ProbeResult } from './protocol.ts';
 
 /** How long a node has to respond to one probe. */
 export const PROBE_TIMEOUT_MS = 2_500;
@@ -20,9 +20,8 @@ function problemOf(error: Error): string {
   return isOlder ? 'its release has no health check' : error.message;
 }
 
-/** Resolves when the check has its result, to what removed nodes have said that they withhold. */
-export async function runCheck(check: HealthCheck, send: SendProbe): Promise<Withheld[]> {
-  const withheld = new Map<number, Withheld>();
+/** Resolves when the check has its result. */
+export async function runCheck(check: HealthCheck, send: SendProbe): Promise<void> {
   const ask = async (node: number, probe: string, isRequired: boolean): Promise<void> => {
     const result = await send(node, probe, isRequired)?.catch(problemOf);
     if (result === undefined) check.onAbsence(node, 'silent', 'there is no link to it');
@@ -37,15 +36,11 @@ export async function runCheck(check: HealthCheck, send: SendProbe): Promise<Wit
       const { at, count, was_found_at_start, is_repaired } = result.damage;
       check.onDamage(node, at, count, was_found_at_start, is_repaired);
     } else if (result.isIncompatible) check.onAbsence(node, 'incompatible', result.problem);
-    else if (result.isWithholding) {
-      check.onAbsence(node, 'withholding', result.problem);
-      if (result.withheld) withheld.set(node, result.withheld);
-    } else check.onAbsence(node, result.isDiskLost ? 'erased' : 'down', result.problem);
+    else check.onAbsence(node, result.isDiskLost ? 'erased' : 'down', result.problem);
   };
   for (let round = check.nextRound(); round; round = check.nextRound()) {
     const { pause_ms, probes } = round;
     if (pause_ms > 0) await new Promise((resolve) => setTimeout(resolve, pause_ms));
     await Promise.all(probes.map(({ node, probe, is_required }) => ask(node, probe, is_required)));
   }
-  return [...withheld.values()];
 }

@@ -55,8 +55,6 @@ export interface Report extends FaultStatus {
   siblingPaths: string[];
   /** The nodes that cannot connect to it. Releases up to 0.5.0 do not report them. */
   conflicts?: Conflict[];
-  /** Set if it was removed so long ago that it keeps its data, which could revive deleted keys. */
-  isWithholding?: true;
   /** The names that clients gave, by the number of their request. */
   clients: Record<number, string>;
   /** Null while the node is not running. */
@@ -78,23 +76,10 @@ export interface NodeLocation extends Required<Pick<Report, 'links' | 'sockets'>
   zone: string;
 }
 
-/** How much a removed node keeps, because that could bring deleted keys back. */
-export interface Withheld {
-  name: string;
-  keys: number;
-  hints: number;
-}
-
 /** A node's response to a probe of a health check, or why it has none. */
 export type ProbeResult =
   | { response: string; isPartitioned: boolean; damage?: JournalDamage; location?: NodeLocation }
-  | {
-      problem: string;
-      isDiskLost: boolean;
-      isIncompatible?: boolean;
-      isWithholding?: boolean;
-      withheld?: Withheld;
-    };
+  | { problem: string; isDiskLost: boolean; isIncompatible?: boolean };
 
 export interface Commands {
   report: { in: ReportQuery; out: Report };

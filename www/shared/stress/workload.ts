@@ -72,7 +72,7 @@ async function add(
   member: Member,
   { key, number }: Write,
 ): Promise<Partial<Write>> {
-  const read = await ring.request(member, { op: 'get', key });
+  const read = await ring.request(member, { op: 'get', key, trustsFallbacks: true });
   if (read.outcome !== 'ok') return { outcome: 'failed', error: read.error };
   const sets = setsIn(read.versions);
   const value = JSON.stringify([...new Set(sets.flat()), number]);

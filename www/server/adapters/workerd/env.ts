@@ -36,8 +36,6 @@ export interface Env {
   STORE_MIB?: string;
   /** `true` lets anybody with the secret kill nodes, erase their journals and partition them. */
   ALLOW_FAULTS?: string | boolean;
-  /** `true` lets a removed node hand over all its data, however late it has returned. */
-  HAND_OVER?: string | boolean;
 }
 
 /** The path at which an object receives the ring's deadline. The gateway does not forward it. */
@@ -73,7 +71,6 @@ export function origins({ ADDRESS = '', ORIGINS }: Env): string[] {
 export const secret = (env: Env): string => env.DYNAMO_SECRET?.trim() ?? '';
 export const storeMib = (env: Env): number => Number(env.STORE_MIB) || STORE_MIB;
 export const allowsFaults = (env: Env): boolean => String(env.ALLOW_FAULTS) === 'true';
-export const handsOver = (env: Pick<Env, 'HAND_OVER'>): boolean => String(env.HAND_OVER) === 'true';
 export const nodes = (env: Env): string[] => listed(env.NODES);
 export const zones = (env: Env): NodeZones => inTurns(nodes(env), listed(env.ZONES));
 export const awakeMs = (env: Env): number => Number(env.AWAKE_MS) || AWAKE_MS;

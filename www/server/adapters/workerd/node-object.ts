@@ -11,7 +11,7 @@ import { CLOSE } from '../../../shared/links/link.ts';
 import { encodeRejection } from '../../../shared/links/rejection.ts';
 import type { FaultState } from '../../../shared/observer/faults.ts';
 import type { PeerOptions } from '../../../shared/peer.ts';
-import { settingsIn } from '../../../shared/ring-settings.ts';
+import { logIgnoredSetting, settingsIn } from '../../../shared/ring-settings.ts';
 import { isTrap } from '../../../shared/trap.ts';
 import { zonesOfNodes } from '../../../shared/zones.ts';
 import { answered, hasSecret, notYet, Refusal } from '../../http/answer.ts';
@@ -26,7 +26,6 @@ import {
   allowsFaults,
   type Env,
   graceMs,
-  handsOver,
   nameOf,
   nodes,
   objectOf,
@@ -255,6 +254,8 @@ export class NodeObject extends DurableObject<Env> {
     }
     const Peer = ownModule();
     const options = this.#options(name);
+    const log = (line: string): void => console.error(`${name}: ${line}`);
+    logIgnoredSetting(options.config, log);
     let isNew = false;
     const host = await PeerHost.start({
       ring: env.RING,
@@ -262,7 +263,6 @@ export class NodeObject extends DurableObject<Env> {
       name,
       runtime: 'durable-object',
       allowsFaults: allowsFaults(env),
-      handsOver: handsOver(env),
       siblingPaths: nodes(env).map((one) => socketPath(env, one)),
       faults: this.#storedFaults(),
       faultTarget: { store: (state) => ctx.storage.kv.put(FAULTS, state) },
@@ -284,7 +284,7 @@ export class NodeObject extends DurableObject<Env> {
       connect: dial(env, () => this.#schedule.deadline),
       targets: this.#siblings.map((one) => ({ name: one, address: addressOf(env, one) })),
       onTrap: () => ctx.abort('the wasm module crashed'),
-      log: (line) => console.error(`${name}: ${line}`),
+      log,
     });
     this.#host = host;
     this.#hasFailedToStart = false;

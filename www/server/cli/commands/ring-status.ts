@@ -4,7 +4,6 @@ import type { MemberStatus } from '../../../shared/generated/api.ts';
 import type { Status } from '../../../shared/host/operator.ts';
 import { listed } from '../../../shared/prose.ts';
 import { fullLine } from '../../../shared/refusal-text.ts';
-import { withheldBy, withholdingLine } from '../../../shared/removal-text.ts';
 import { parseFlags } from '../flags.ts';
 import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
 import { damageLine } from '../ring/damage.ts';
@@ -39,6 +38,7 @@ function report(status: Status): string {
     `${one.partitions}`,
     one.address || '-',
   ]);
+  const deleted = status.deleted_keys > 0 ? `, ${count(status.deleted_keys, 'deleted key')}` : '';
   const lines = [
     `Ring ${ring} (N = ${n}, R = ${r}, W = ${w}), as node ${node} sees it`,
     settingsOf(status),
@@ -46,7 +46,7 @@ function report(status: Status): string {
     '',
     ...table(withZones([['NODE', 'STATE', 'PARTITIONS', 'ADDRESS'], ...rows], zones)),
     '',
-    `${node} stores ${count(keys, 'key')} and ${count(hints, 'hinted replica')}.`,
+    `${node} stores ${count(keys, 'key')}${deleted} and ${count(hints, 'hinted replica')}.`,
   ];
   for (const { name, reason } of conflicts) lines.push(`${name} cannot connect: ${reason}.`);
   if (status.moving_partitions > 0) {
@@ -62,7 +62,6 @@ function report(status: Status): string {
   if (status.is_refilling) lines.push(`${node} is refilling its storage from the other replicas.`);
   if (full_nodes.length > 0) lines.push(fullLine(full_nodes, status.full_causes));
   lines.push(...refusedKeyLines(status));
-  if (status.is_withholding) lines.push(withholdingLine(node, withheldBy(status)));
   if (problem) lines.push(`${node} cannot serve: ${problem}.`);
   return lines.join('\n');
 }

@@ -1,16 +1,14 @@
 /** Puts the result of a health check into words, for `ring health`. */
 
 import type { FullNode, NodeCheck, RingCheck } from '../../../shared/generated/api.ts';
-import type { Withheld } from '../../../shared/observer/protocol.ts';
 import { listed } from '../../../shared/prose.ts';
 import { fullLine } from '../../../shared/refusal-text.ts';
-import { withholdingLine } from '../../../shared/removal-text.ts';
 import { damageLine } from './damage.ts';
 import { count } from './progress.ts';
 import { table } from './table.ts';
 import { withZones, zoneLossLines, zoneWarnings } from './zones.ts';
 
-export type Health = RingCheck & { ring: string; full_causes?: FullNode[]; withheld?: Withheld[] };
+export type Health = RingCheck & { ring: string; full_causes?: FullNode[] };
 
 const figure = (number: number): string => number.toLocaleString('en');
 const some = (parts: (string | false | null)[]): string[] => parts.flatMap((part) => part || []);
@@ -28,7 +26,7 @@ function outstandingAt(node: NodeCheck): string[] {
   ]);
 }
 
-function keysLine({ keys, n, members, is_exact }: Health): string {
+function keysLine({ keys, deleted_keys, n, members, is_exact }: Health): string {
   const { replicated, hinted, under_replicated } = keys;
   const all = replicated + hinted + under_replicated;
   const parts = some([
@@ -36,19 +34,12 @@ function keysLine({ keys, n, members, is_exact }: Health): string {
     hinted > 0 && `${figure(hinted)} with a copy in a hint`,
     under_replicated > 0 && `${figure(under_replicated)} under-replicated`,
   ]);
-  return `${count(members, 'member')}; ${is_exact ? '' : 'about '}${parts.join(', ')}.`;
+  const deleted = deleted_keys > 0 ? `; ${count(deleted_keys, 'deleted key')}` : '';
+  return `${count(members, 'member')}; ${is_exact ? '' : 'about '}${parts.join(', ')}${deleted}.`;
 }
 
 function remarks(health: Health): string[] {
-  const {
-    outstanding,
-    offline_partitions,
-    n,
-    status,
-    nodes,
-    zones = [],
-    withholding = [],
-  } = health;
+  const { outstanding, offline_partitions, n, status, nodes, zones = [] } = health;
   const incompatible = nodes.flatMap((node) => (node.is_incompatible ? node.name : []));
   const down = outstanding.down.filter((name) => !incompatible.includes(name));
   const { full, refused, moving, missing_members } = outstanding;
@@ -71,12 +62,6 @@ function remarks(health: Health): string[] {
     stuck(need_handoff, 'Hinted handoff'),
     stuck(need_anti_entropy, 'Anti-entropy'),
     moving > 0 && `Rebalancing: ${count(moving, 'partition')} still to move.`,
-    ...withholding.map((name) =>
-      withholdingLine(
-        name,
-        health.withheld?.find((one) => one.name === name),
-      ),
-    ),
     ...(zones.length > 0 ? zoneLossLines(health) : []),
     ...zoneWarnings(zones),
     status === 'healthy' && 'A write that was lost from all its replicas cannot be detected.',
@@ -85,10 +70,13 @@ function remarks(health: Health): string[] {
 
 export function report(health: Health): string {
   const { ring, status, problem, nodes, zones = [] } = health;
+  const hasDeleted = nodes.some(({ deleted_keys }) => deleted_keys > 0);
+  const header = ['NODE', 'STATE', 'KEYS', ...(hasDeleted ? ['DELETED'] : []), 'OUTSTANDING'];
   const rows = nodes.map((node) => [
     node.name,
     node.membership === 'member' ? node.state : `${node.state}, ${node.membership}`,
     node.state === 'up' ? figure(node.keys) : '-',
+    ...(hasDeleted ? [node.state === 'up' ? figure(node.deleted_keys) : '-'] : []),
     outstandingAt(node).join('; ') || '-',
   ]);
   const notes = remarks(health);
@@ -98,7 +86,7 @@ export function report(health: Health): string {
       : `Ring ${ring} is ${status}.`,
     keysLine(health),
     '',
-    ...table(withZones([['NODE', 'STATE', 'KEYS', 'OUTSTANDING'], ...rows], zones)),
+    ...table(withZones([header, ...rows], zones)),
     ...(notes.length > 0 ? ['', ...notes] : []),
   ].join('\n');
 }

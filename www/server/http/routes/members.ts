@@ -46,6 +46,9 @@ export const FULL_CAUSES = {
     name: 'string',
     cause: { enum: ['limit', 'low-space', 'no-space', 'unknown'] },
     limit_mib: { type: ['integer', 'null'] },
+    deleting_helps: described('Whether deleting its keys would free at least half of its data', {
+      type: 'boolean',
+    }),
   } satisfies Record<keyof FullNode, unknown>),
 };
 
@@ -69,7 +72,8 @@ const STATUS = {
   membership: MEMBERSHIP,
   problem: TEXT_OR_NULL,
   join_error: TEXT_OR_NULL,
-  keys: 'integer',
+  keys: described('The keys that have a value on this node', { type: 'integer' }),
+  deleted_keys: described('The keys of which it stores only tombstones', { type: 'integer' }),
   hints: 'integer',
   n: 'integer',
   r: 'integer',
@@ -90,10 +94,6 @@ const STATUS = {
   members: { type: 'array', items: MEMBER },
   zones: ZONES,
   zone_error: described('Why the ring refuses or ignores this node’s --zone', TEXT_OR_NULL),
-  is_withholding: described(
-    'Whether this node has returned late after its removal, and keeps its data',
-    { type: 'boolean' },
-  ),
   reachable_replicas: 'integer',
   moving_partitions: 'integer',
   waiting_for: NAMES,

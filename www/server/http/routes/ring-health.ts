@@ -15,7 +15,7 @@ const NODE = object({
   membership: { enum: ['member', 'leaving'] },
   state: { enum: ['up', 'down', 'unknown'] },
   problem: PROBLEM,
-  ...integers('keys', 'lacks', 'hints'),
+  ...integers('keys', 'deleted_keys', 'lacks', 'hints'),
   suspects: NAMES,
   has_other_view: 'boolean',
   is_refilling: 'boolean',
@@ -37,7 +37,7 @@ const content = asJson(
     ring: 'string',
     status: { enum: ['healthy', 'degraded', 'recovering', 'unknown'] },
     problem: PROBLEM,
-    ...integers('n', 'members', 'hints', 'offline_partitions'),
+    ...integers('n', 'members', 'deleted_keys', 'hints', 'offline_partitions'),
     keys: object(integers('replicated', 'hinted', 'under_replicated', 'offline', 'lost')),
     is_exact: 'boolean',
     outstanding: object({
@@ -52,8 +52,6 @@ const content = asJson(
     zones: ZONES,
     survives_zone_loss: { type: ['boolean', 'null'] },
     zone_loss: { ...ZONE_LOSS, type: ['object', 'null'] },
-    withholding: NAMES,
-    withheld: { type: 'array', items: object({ name: 'string', ...integers('keys', 'hints') }) },
     full_causes: FULL_CAUSES,
   }),
 );
