@@ -125,7 +125,7 @@ test('a removal that a partition blocks offers to heal it, and not to use force'
     expect(await world.scheduler.until(() => names() === 'ACDEF', 30_000, 500)).toBe(true);
   }));
 
-test('a removed node that keeps its data is not said to transfer it', () =>
+test('a removed node that returns late hands over its data, and is then no longer said to leave', () =>
   withVisit({ seed: 0, hosts: 'durable-object', settings: settingsOf(0) }, async (one) => {
     const { ring, commands, world } = one;
     await one.press();
@@ -136,7 +136,10 @@ test('a removed node that keeps its data is not said to transfer it', () =>
     await one.run('remove', () => commands.remove(name));
     // The kill ends by itself after two minutes.
     await world.scheduler.pass(140_000);
-    expect(ring.reports.nodes.get(id).report.isWithholding).toBe(true);
+    expect(ring.reports.nodes.get(id).report.node).toMatchObject({
+      membership: 'removed',
+      keys: 0,
+    });
     expect(one.narration().statement.is).not.toBe('leaving');
   }));
 

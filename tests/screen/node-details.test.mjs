@@ -31,7 +31,7 @@ test.each(HOSTS)('the details of a %s agree with its store', (hosts, place, tran
       const { keys, hints } = fromJournal(machine, (peer) => peer.state());
       const { copies, links, ...rest } = summary(member);
       const suspects = machine.status().members.flatMap((it) => (it.is_up ? [] : it.name));
-      const counts = { keys: Object.keys(keys).length, hints: hints.length };
+      const counts = { keys: Object.keys(keys).length, deletedKeys: 0, hints: hints.length };
       expect(rest).toEqual({ place, is: 'running', suspects, ...counts });
       expect(copies.map(({ hintFor, versions }) => [hintFor, versions])).toEqual([
         ...(keys[CART] ? [[undefined, keys[CART]]] : []),

@@ -2,6 +2,7 @@
 
 import type { WorldNode, WorldState } from '../engine/types';
 import type { Member } from './observing/members';
+import { withoutHiddenTombstones } from './observing/stored';
 import type { LiveRing } from './ring';
 
 /** A node of this tab is described in full. Of another, only the key in the picture is known. */
@@ -31,10 +32,11 @@ function reported({ members, reports }: LiveRing, member: Member): WorldNode {
   const { key, view, report } = member.observed ?? {};
   const copies = member.state === 'up' && key ? key.copies : [];
   const replica = copies.find((copy) => copy.hint_for === null);
+  const versions = replica?.versions.map(({ version }) => version);
   const { nodes = [], owners = [] } = reports?.view?.ring ?? {};
   return {
     state: { up: 'up', killed: 'crashed', unknown: 'unknown' }[member.state] as WorldNode['state'],
-    keys: key && replica ? { [key.key]: replica.versions.map(({ version }) => version) } : {},
+    keys: key && versions ? { [key.key]: withoutHiddenTombstones(versions) } : {},
     hints: copies.flatMap(({ hint_for }) =>
       hint_for === null ? [] : { for: nameOf(hint_for), key: key?.key ?? '' },
     ),

@@ -45,7 +45,7 @@ export interface LiveFacts {
   /** The nodes of other tabs that hold them, but do not respond. */
   suspended: string[];
   /** The node that this tab has joined as, while it runs here. */
-  ownNode?: { name: string; isLeaving: boolean; isWithholding?: boolean };
+  ownNode?: { name: string; isLeaving: boolean };
   isAdding: boolean;
   /** The page's latest write of the cart that the versioning has discarded, and when that was seen. */
   discarded?: { client?: string; value: Value | null; at_ms: number };
@@ -146,7 +146,7 @@ function membersOf(facts: LiveFacts, { ring }: Snapshot): Narration | undefined 
     };
   }
   if (ownNode && !namesOf(nodes).includes(ownNode.name)) {
-    const state = ownNode.isWithholding ? 'withholding' : ownNode.isLeaving ? 'leaving' : 'joining';
+    const state = ownNode.isLeaving ? 'leaving' : 'joining';
     return { statement: { is: 'own-node', node: ownNode.name, state } };
   }
   const running = nodes.filter(({ state }) => state === 'up');

@@ -166,7 +166,6 @@ const SENTENCES: Sentences = {
       waiting: `This tab is node ${markNode(node)}. It is waiting for a member to add it.`,
       joining: `${markNode(node)} is joining the ring.`,
       leaving: `${markNode(node)} is transferring its data. Keep this tab open.`,
-      withholding: `${markNode(node)} was removed from the ring. It hands over no more data, because that could bring deleted keys back.`,
     })[state],
   'no-ring': () =>
     'Every running node has lost its disk. The ring forms again when all members reach each other.',

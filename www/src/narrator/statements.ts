@@ -107,7 +107,7 @@ export type RingStatement =
   | { is: 'refused'; address: string; reason: string }
   | { is: 'suspended'; nodes: string[] }
   | { is: 'unknown'; nodes: string[] }
-  | { is: 'own-node'; node: string; state: 'waiting' | 'joining' | 'leaving' | 'withholding' }
+  | { is: 'own-node'; node: string; state: 'waiting' | 'joining' | 'leaving' }
   /** Every running node has lost its disk. */
   | { is: 'no-ring' }
   | { is: 'removal-waits'; node: string }

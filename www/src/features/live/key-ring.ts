@@ -2,20 +2,41 @@
 
 import { keyHash } from '../../../pkg/dynamo_peer.js';
 import { factsOf } from '../../account/facts';
+import type { KeyView, OpView } from '../../engine/types';
 import type { Commands } from '../../live/acting/commands';
 import type { LiveRing } from '../../live/ring';
 import { zonesOf } from '../../state/shop/zones';
 import type { Versioning } from '../../state/versions';
-import type { KeyRing } from '../../ui/key-form/key-client';
+import type { KeyRequest, KeyRing } from '../../ui/key-form/key-client';
 import { keysAddress } from '../../ui/key-form/key-curl';
 import { isYetToBeShown } from './narration';
+
+/** A real ring would keep a tombstone that supersedes nothing for good. */
+function checkDelete(request: KeyRequest, commands: Commands): void {
+  // The form passes no context only if its read has failed.
+  if (!request.context)
+    throw new Error('Nothing was deleted, because the key could not be read first. Try again.');
+  if (commands.deletesNothing(request))
+    throw new Error('Nothing was deleted, because the last get did not find the key.');
+}
+
+/** The picture hides a tombstone beside a value, so no account can say where its delete is stored. */
+function explainable(requests: OpView[], view: KeyView | null): OpView[] {
+  const latest = requests.find(({ key }) => key === view?.key);
+  const isDeleted = latest?.kind === 'delete' && latest.outcome === 'ok';
+  const isHidden = isDeleted && view?.alive.some(({ deleted }) => !deleted);
+  return isHidden ? requests.filter(({ key }) => key !== latest.key) : requests;
+}
 
 export function liveKeyRing(ring: LiveRing, commands: Commands): KeyRing {
   const { run, ui } = ring;
   return {
     // A put with the context of an addition to a class's cart would replace everybody's items.
     requests: () => ring.client.requests.filter(({ item }) => !item),
-    send: (request) => commands.request(request).done,
+    async send(request) {
+      if (request.kind === 'delete') checkDelete(request, commands);
+      await commands.request(request).done;
+    },
     show: (key) => ring.show(key),
     placement(key) {
       const replicas = (run.spots.get(key)?.list ?? []).map((node) => run.nodeName(node));
@@ -40,7 +61,7 @@ export function liveKeyRing(ring: LiveRing, commands: Commands): KeyRing {
         { ...run.snap, actions: [...situation.actions] },
         {
           versioning: (reports?.view?.settings?.versioning ?? 'dotted') as Versioning,
-          requests: client.requests,
+          requests: explainable(client.requests, run.snap.key),
           lost: ring.ledger.losses.lost,
           unreported: silent.map(({ name }) => name),
         },

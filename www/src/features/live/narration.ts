@@ -67,9 +67,12 @@ export async function perform(
   if ('command' in action) {
     const client = 'client' in action ? action.client : ANN;
     const { put, get } = action.command;
-    const request = put ? requestFrom('put', put, client) : get && requestFrom('get', get, client);
+    // The cart stays writable while all its replicas are down.
+    const read = get && { ...requestFrom('get', get, client), trustsFallbacks: true };
+    const request = put ? requestFrom('put', put, client) : read;
     if (request && canHold(ring))
       await ring.hold((clock) => commands.request(request, clock), plan);
+    else if (read) commands.request(read);
     else await Promise.all(commandsOf(action).map((command) => commands.run(command, client)));
   } else if (action.do === 'adopt') await commands.adopt(action.nodes);
   else {
@@ -91,7 +94,7 @@ export async function writeLive(ring: LiveRing, commands: Commands): Promise<voi
   const via = cart.coordinator(members.map(({ name }) => name).filter(cart.isUp));
   if (!via) return;
   // She reads first, or her write would become a sibling of an earlier one that timed out.
-  await commands.request({ kind: 'get', key: CART, via, client: ANN }).done;
+  await commands.request({ kind: 'get', key: CART, via, client: ANN, trustsFallbacks: true }).done;
   const add = new Cart(run, snap, client.requests).add(via);
   if (ring.key === CART) await perform(ring, commands, add, { startsPaused: true });
 }
@@ -120,11 +123,7 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
     refusal: address && reason ? { address, reason } : undefined,
     suspended: ring.otherTabs?.unresponsive ?? [],
     ownNode: local?.names.includes(ownName)
-      ? {
-          name: ownName,
-          isLeaving: own?.node?.membership === 'leaving',
-          isWithholding: own?.isWithholding,
-        }
+      ? { name: ownName, isLeaving: own?.node?.membership === 'leaving' }
       : undefined,
     isAdding: ring.members.length > 0 && commands.isAdding,
     discarded: ring.ledger.losses.discarded.findLast(({ key }) => key === CART),
@@ -186,7 +185,7 @@ function nodeOf(ring: LiveRing, commands: Commands, member: Member): LiveNode {
 
 function leaversOf({ reports, members }: LiveRing): LiveFacts['leavers'] {
   return [...(reports?.nodes.values() ?? [])].flatMap(({ id, report }) => {
-    const isTransferring = report?.node?.membership === 'leaving' && !report.isWithholding;
+    const isTransferring = report?.node?.membership === 'leaving';
     const isKilled = report?.killed?.isDiskLost === false && members.every((one) => one.id !== id);
     return report && (isTransferring || isKilled) ? { name: report.name, isTransferring } : [];
   });

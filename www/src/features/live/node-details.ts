@@ -31,10 +31,11 @@ function keySection(key: string, { copies }: Running): TemplateResult {
     ${copies?.length ? copies.map(copyRow) : empty}</section>`;
 }
 
-function runningRows({ links, suspects, keys, hints }: Running): TemplateResult {
+function runningRows({ links, suspects, keys, deletedKeys, hints }: Running): TemplateResult {
+  const deleted = deletedKeys > 0 ? `, ${count(deletedKeys, 'deleted key')}` : '';
   const linkRows = links.map(({ transport, nodes }) => row(transport || 'links', nodes.join(', ')));
   return html`${row('suspects', suspects.join(', ') || 'nobody')}
-    ${row('stores', `${count(keys, 'key')} and ${count(hints, 'hint')}`)}
+    ${row('stores', `${count(keys, 'key')}${deleted} and ${count(hints, 'hint')}`)}
     ${links.length > 0 ? linkRows : row('links', 'none')}
     ${links.some(({ transport }) => !transport) ? html`<p>${OLDER}</p>` : nothing}`;
 }

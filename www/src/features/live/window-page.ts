@@ -54,7 +54,8 @@ export class WindowPage {
     const tint = tintOfZone(this.ring.zones.names.indexOf(zone));
     const item = (name: string) => {
       const { node, killed } = members.find((one) => one.name === name)?.observed?.report ?? {};
-      const stored = node && `${count(node.keys, 'key')}, ${count(node.hints, 'hint')}`;
+      const deleted = node?.deleted_keys ? `${count(node.deleted_keys, 'deleted key')}, ` : '';
+      const stored = node && `${count(node.keys, 'key')}, ${deleted}${count(node.hints, 'hint')}`;
       return html`<li><b translate="no" class=${node ? tintClass(tint) : `down-disc${shapeClass(tint)}`}>${name}${node ? '' : markIcon('down')}</b>
         ${stored ?? (killed ? 'killed' : 'starting')}</li>`;
     };

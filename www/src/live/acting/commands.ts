@@ -118,11 +118,18 @@ export class Commands {
       );
     }
     const { op, done } = ring.client.send({ ...request, via: node.name }, async (sent) => {
+      if (this.deletesNothing(request)) return { outcome: 'ok', versions: [] };
       if (!clock && ring.held) await ring.held.end('request');
       return this.#reports.call(node.id, 'request', sent, REQUEST_TIMEOUT_MS, clock);
     });
     ring.ui.changed();
     return { op, done: done.then(() => ring.ui.changed()) };
+  }
+
+  /** Only a timestamp lets a tombstone supersede a version that the delete's read has not seen. */
+  deletesNothing({ kind, context }: Unrouted): boolean {
+    const isLastWriteWins = this.#reports.view?.settings?.versioning === 'last-write-wins';
+    return kind === 'delete' && !isLastWriteWins && this.#ring.client.foundNothing(context);
   }
 
   async fault(name: string, kind: 'kill' | 'lose-disk' | 'restart'): Promise<void> {

@@ -160,7 +160,7 @@ export class Shoppers {
 
   async #shop(cart: number, writes: boolean): Promise<void> {
     const [key, send] = [cartKey(cart), this.#options.connect(cart)];
-    const read = await this.#request(send, { op: 'get', key }, writes);
+    const read = await this.#request(send, { op: 'get', key, trustsFallbacks: true }, writes);
     if (read && writes) {
       const seen = read.versions.flatMap(({ value }) => (typeof value === 'string' ? value : []));
       const value = changed(seen);

@@ -19,6 +19,7 @@ import type { Member } from './members';
 import type { LiveOutcomes } from './outcomes';
 import { RecoveryRecording } from './recovery-recording';
 import type { SavedChanges } from './saved-changes';
+import { recordsOf } from './stored';
 
 export interface HealthOptions {
   reports: Reports;
@@ -173,7 +174,7 @@ export class LiveHealth {
         problem: this.#failure || problem || 'the nodes have not been asked yet',
         isEstimate: !is_exact,
         uncounted: last.picture.keys.length > 0 ? 0 : offline_partitions,
-        hasKeys: members.some(({ observed }) => Boolean(observed?.report?.node?.keys)),
+        hasKeys: members.some(({ observed }) => recordsOf(observed?.report?.node) > 0),
       },
     };
   }

@@ -2,6 +2,7 @@
 
 import type { Version } from '../../engine/types';
 import { HOSTS, type Member } from './members';
+import { withoutHiddenTombstones } from './stored';
 import { TRANSPORT_NAMES, transportTo } from './transports';
 
 export interface StoredCopy {
@@ -21,6 +22,7 @@ export type NodeSummary = { place: string } & (
       links: { transport: string; nodes: string[] }[];
       suspects: string[];
       keys: number;
+      deletedKeys: number;
       hints: number;
       /** Absent until the node has reported on the key. */
       copies?: StoredCopy[];
@@ -41,10 +43,10 @@ export function summaryOf(
     const ids = report.links.filter((to) => transportTo(report, to) === transport);
     return ids.length > 0 ? { transport, nodes: ids.map(nameOf).sort() } : [];
   });
-  const { suspects, keys, hints, key: stored } = report.node;
+  const { suspects, keys, deleted_keys, hints, key: stored } = report.node;
   const copies = stored?.copies.map(({ hint_for, versions, omitted }) => ({
     hintFor: hint_for === null ? undefined : nameOf(hint_for),
-    versions: versions.map(({ version }) => version),
+    versions: withoutHiddenTombstones(versions.map(({ version }) => version)),
     omitted,
   }));
   return {
@@ -53,6 +55,7 @@ export function summaryOf(
     links,
     suspects: suspects.map(nameOf).sort(),
     keys,
+    deletedKeys: deleted_keys,
     hints,
     copies: stored?.key === key ? copies : undefined,
   };

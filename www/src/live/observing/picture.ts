@@ -22,6 +22,7 @@ import { nameOf } from '../../state/versions';
 import { isCartKey } from './carts';
 import { HOSTS, type Member, partitionOf } from './members';
 import { FLIGHT_MS, type Flight, type Replay, type ShownRequest } from './replay';
+import { withoutHiddenTombstones } from './stored';
 
 export interface Sources {
   /** The newest view that a node has reported. */
@@ -235,8 +236,10 @@ export class Picture {
     for (const copy of leavingCopies) this.#siblings(copy);
     const all = [...copies.flatMap((held) => held ?? []), ...leavingCopies];
     const stamps = [...new Set(all.flatMap(({ versions }) => versions.map(({ stamp }) => stamp)))];
+    // A hidden tombstone still supersedes older copies, so it is dropped only afterwards.
+    const latest = newestVersions(stamps).flatMap((stamp) => this.#versions.get(stamp) ?? []);
     const alive = [
-      ...newestVersions(stamps).flatMap((stamp) => this.#versions.get(stamp) ?? []),
+      ...withoutHiddenTombstones(latest),
       ...placeholders(Math.max(0, ...all.map(({ omitted }) => omitted))),
     ];
     return { key: mask(key), position: '', angle, partition, walk, alive, holders, superseded: [] };
@@ -249,7 +252,7 @@ export class Picture {
       this.#versions.set(stamp, known);
       return known;
     });
-    return [...reported, ...placeholders(omitted)];
+    return [...withoutHiddenTombstones(reported), ...placeholders(omitted)];
   }
 
   /** A clock names a node's later actors `A~2` and so on. The dot's counter tells them apart. */

@@ -4,6 +4,7 @@ import type { NodeWork } from '../../engine/types';
 import { type Flight, type Gain, gainsOf, periodOf } from '../../state/shop/recovery';
 import type { Situation } from '../../state/shop/situation';
 import type { Member } from './members';
+import { recordsOf } from './stored';
 
 /** The ring at the start of a recovery, or at one of its checks. */
 export interface RecoveryFrame {
@@ -77,7 +78,7 @@ export class RecoveryRecording {
   #frameOf(situation: Situation, members: readonly Member[]): RecoveryFrame {
     const gains = gainsOf(
       situation,
-      (node) => members[node]?.observed?.report?.node?.keys ?? 0,
+      (node) => recordsOf(members[node]?.observed?.report?.node),
       (node) => this.#transferred.get(members[node]?.id ?? -1) ?? 0,
     );
     return { situation, gains, envelopes: [] };
