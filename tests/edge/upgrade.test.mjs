@@ -1,7 +1,7 @@
-// Upgrades a ring of the last release node by node, as docs/guides/upgrading.md describes.
+// Upgrades a ring of the last release by stopping it once, as docs/guides/upgrading.md describes.
 
 import assert from 'node:assert/strict';
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { Member, ringOf } from './support/members.mjs';
 import { ring, statusWhen } from './support/operator.mjs';
@@ -14,7 +14,17 @@ const program = releasedProgram();
 const timers = 'request_timeout_ms=5000';
 const untilHealthy = ({ client }) => ring(client, ['health', '--wait', '180']);
 
-/** Clients that create, read, update and delete keys through the members in `serving`. */
+/** Stops the whole ring, and starts this release on its folders. */
+async function upgrade(members) {
+  for (const member of members) await member.process.stop();
+  for (const member of members) {
+    // A new client reads the new OpenAPI description.
+    member.client = undefined;
+    await member.configure({ program: undefined, flags: [] }).start();
+  }
+}
+
+/** Clients that create, read, update and delete keys through these members. */
 class Load {
   /** The values that each key must have. */
   expected = new Map();
@@ -22,9 +32,9 @@ class Load {
   #turn = 0;
   #isStopped = false;
 
-  constructor(members) {
-    this.serving = new Set(members);
-    this.clients = [1, 2, 3].map((client) => this.#run(client));
+  constructor(members, prefix) {
+    this.members = members;
+    this.clients = [1, 2, 3].map((client) => this.#run(`${prefix}${client}`));
   }
 
   async #run(client) {
@@ -42,19 +52,11 @@ class Load {
   }
 
   async #send(status, request) {
-    const member = [...this.serving][this.#turn++ % this.serving.size];
-    member.requests = (member.requests ?? 0) + 1;
+    const member = this.members[this.#turn++ % this.members.length];
     const response = await request(member.client).catch(gone);
-    member.requests -= 1;
     if (response.status !== status)
       this.failures.push(`${member.name}: ${response.status} ${response.text}`);
     return response;
-  }
-
-  /** Takes a member out of service, as a load balancer would. */
-  async withdraw(member) {
-    this.serving.delete(member);
-    await until(() => !member.requests, 60_000, `the requests at ${member.name}`);
   }
 
   async more(keys) {
@@ -68,39 +70,30 @@ class Load {
   }
 }
 
-test('a ring of the last release is upgraded under load, without a failed request', async (t) => {
+test('a ring of the last release keeps its values and its deletes, and then grows', async (t) => {
   const members = await ringOf(t, ['A', 'B', 'C', 'D'], { program, timers });
-  const [a, b, , d] = members;
-  const load = new Load(members);
-  t.after(() => load.stop());
-  await load.more(50);
-  for (const member of [...members]) {
-    await load.withdraw(member);
-    assert.equal((await member.process.stop()).code, 0);
-    await load.more(30);
-    // A new client reads the new OpenAPI description.
-    member.client = undefined;
-    await member.configure({ program: undefined }).start();
-    // D runs the old release until the last turn, so both releases check a mixed ring.
-    for (const asked of [member, d]) await untilHealthy(asked);
-    load.serving.add(member);
-    await load.more(30);
-    if (member !== b) continue;
-    members.push(new Member(t, 'E', { ...b.options, port: await freePort(), join: d.port }));
-    await members.at(-1).start();
-    await untilHealthy(members.at(-1));
-  }
-  await load.stop();
-  assert.deepEqual(load.failures, []);
+  const [a, b] = members;
+  const run = async (prefix) => {
+    const load = new Load(members, prefix);
+    await load.more(100).finally(() => load.stop());
+    assert.deepEqual(load.failures, []);
+    return load.expected;
+  };
+  const before = await run('old');
+  await upgrade(members);
+  await untilHealthy(a);
+  members.push(new Member(t, 'E', { ...b.options, port: await freePort() }));
+  await members.at(-1).start();
+  await untilHealthy(members.at(-1));
+  const after = await run('new');
 
   for (const member of members) await member.process.kill();
   for (const member of members) await member.start();
   assert.doesNotMatch((await untilHealthy(a)).stdout, /damaged/);
-  for (const [key, values] of load.expected) {
+  for (const [key, values] of [...before, ...after]) {
     const found = await read(a.client, key);
     assert.deepEqual([found.status, found.values], [values.length > 0 ? 200 : 404, values], key);
   }
-  t.diagnostic(`${3 * load.expected.size} requests`);
 });
 
 test('a ring is upgraded during a removal, and loses nothing', async (t) => {
@@ -109,57 +102,40 @@ test('a ring is upgraded during a removal, and loses nothing', async (t) => {
   const keys = Array.from({ length: 100 }, (_, i) => `k${i}`);
   await untilHealthy(a);
   for (const key of keys) assert.equal((await a.client.put(key, key)).status, 204);
-  const startUpgraded = async (member) => {
-    member.client = undefined;
-    await member.configure({ program: undefined }).start();
-  };
-  // C must receive some of D's partitions, so the removal lasts until C's turn.
+  // C must receive some of D's partitions, so the removal lasts until the upgrade.
   await c.process.stop();
   assert.equal((await d.client.ask('DELETE', '/members/D')).status, 202);
-  for (const member of [a, d]) {
-    await statusWhen(member.client, ({ moving_partitions }) => moving_partitions > 0);
-    await member.process.stop();
-    await startUpgraded(member);
-  }
-  await startUpgraded(c);
-  // B still runs the old release.
+  await statusWhen(a.client, ({ moving_partitions }) => moving_partitions > 0);
+  await upgrade(members);
   await d.process.said(/it holds no data and can be stopped/, 90_000);
   await d.process.stop();
-  await untilHealthy(b);
-  await b.process.stop();
-  await startUpgraded(b);
   assert.match((await untilHealthy(b)).stdout, /^3 members/m);
   for (const key of keys) assert.deepEqual((await read(c.client, key)).values, [key], key);
 });
 
-test('a node of 0.8.0 cannot enter a ring with zones, nor let one in', async (t) => {
-  const program = releasedProgram('31ccc51a');
-  const [a, b, c] = await ringOf(t, ['A', 'B', 'C'], { zones: ['West', 'Central', 'East'] });
-  const stranger = new Member(t, 'D', { ...b.options, port: await freePort(), zone: '', program });
-  await stranger.start();
-  await stranger.process.said(/the ring has zones, but D has none/);
+test('a node of the last release does not connect to this one, until it is upgraded', async (t) => {
+  const members = await ringOf(t, [...'ABC'], { program, timers });
+  const [a, b, c] = members;
+  await upgrade([a, b]);
+  await statusWhen(a.client, ({ conflicts }) => conflicts.some(({ name }) => name === 'C'));
+  await upgrade([c]);
+  assert.match((await untilHealthy(a)).stdout, /^3 members/m);
+});
 
+test('a node of 0.8.0 leaves the journal of a ring with zones unchanged', async (t) => {
+  const program = releasedProgram('31ccc51a');
+  const [a, , c] = await ringOf(t, ['A', 'B', 'C'], { zones: ['West', 'Central', 'East'] });
   await c.process.stop();
   const journal = readFileSync(`${c.data}/journal`);
   await assert.rejects(c.configure({ program, zone: '' }).start(), /this build cannot read/);
   assert.deepEqual(readFileSync(`${c.data}/journal`), journal);
-  rmSync(c.data, { recursive: true });
-  await c.start();
-  await c.process.said(/the ring has zones, but C has none/);
-  await c.process.stop();
-  c.client = undefined;
   await c.configure({ program: undefined }).start();
   assert.match((await untilHealthy(a)).stdout, /^3 members.*^C +East +up /ms);
-
-  const [old] = await ringOf(t, ['A'], { program, flags: ['--n', '1'] });
-  const zoned = new Member(t, 'B', { ...old.options, program: undefined, port: await freePort() });
-  await zoned.configure({ join: old.port, zone: 'West' }).start();
-  await zoned.process.said(/Zones need release 0\.9\.0/);
 });
 
 test('a ring with zones is upgraded while nodes join, and loses nothing', async (t) => {
   const members = await ringOf(t, [...'ABCD'], { zones: ['West', 'East'], program, timers });
-  const [a, b, c, d] = members;
+  const [a, , , d] = members;
   const written = new Map();
   const write = async ({ client }, count, bytes) => {
     for (let i = 0; i < count; i++) {
@@ -173,27 +149,17 @@ test('a ring with zones is upgraded while nodes join, and loses nothing', async 
     members.push(member);
     await member.start();
     await statusWhen(member.client, ({ membership }) => membership === 'member');
-    return member;
-  };
-  const upgrade = async (member) => {
-    await statusWhen(member.client, ({ moving_partitions }) => moving_partitions > 0);
-    await member.process.stop();
-    member.client = undefined;
-    await member.configure({ program: undefined, flags: [] }).start();
-    await statusWhen(member.client, ({ problem }) => problem === null);
-    await write(member, 20, 50);
   };
   await untilHealthy(a);
   await write(a, 300, 30_000);
-  // E has no room for its share, so its join lasts until its own turn.
-  const e = await join('E', { zone: 'East', flags: ['--store-mib', '1'] });
-  for (const member of [a, b]) await upgrade(member);
-  // Half of the givers now pair the replicas by zone, and half by their order.
-  const [f] = await Promise.all([
-    join('F', { zone: 'West' }),
-    join('G', { zone: 'West', program: undefined }),
-  ]);
-  for (const member of [c, d, f, e]) await upgrade(member);
+  // E has no room for its share, so its join lasts until the upgrade.
+  await join('E', { zone: 'East', flags: ['--store-mib', '1'] });
+  await join('F', { zone: 'West' });
+  await statusWhen(a.client, ({ moving_partitions }) => moving_partitions > 0);
+  await upgrade(members);
+  await join('G', { zone: 'West' });
+  await statusWhen(a.client, ({ problem }) => problem === null);
+  await write(a, 20, 50);
   assert.match((await untilHealthy(a)).stdout, /^Every key would survive/m);
   for (const [key, value] of written)
     assert.deepEqual((await read(a.client, key)).values, [value], key);

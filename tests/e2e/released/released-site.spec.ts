@@ -70,7 +70,7 @@ test('progress, runs and journals survive the update from the last release', asy
   await site.expectOfflineCopy(released);
 });
 
-test('an open tab of the last release shares its live ring with a tab of this one', async ({
+test('a tab of this release takes over the live ring of a closed tab of the last one', async ({
   site,
 }) => {
   const { host, context } = site;
@@ -79,17 +79,15 @@ test('an open tab of the last release shares its live ring with a tab of this on
   host.files = without(released, /offline\.js/);
   const old = await Live.open(await context.newPage(), `${host.url}?live`);
   await expectRelease(old.page, released);
+  await old.press('Add milk');
+  const copies = { A: 'milk', B: 'milk', C: 'milk' };
+  await old.expectCopies(copies);
+  await old.page.close();
   host.files = without(new Map([...released, ...current]), /offline\.js/);
   const fresh = await Live.open(await context.newPage(), `${host.url}?live&new`);
   await expectRelease(fresh.page, current);
-  for (const [tab, name] of [
-    [fresh, 'G'],
-    [old, 'H'],
-  ] as const) {
-    await face(tab.page, (it) => it.command({ join: { name: '' } }));
-    for (const one of [old, fresh])
-      await expect(one.node(name)).toHaveAccessibleName(/, up,/, SLOW);
-  }
-  for (const { page } of [old, fresh])
-    await expect(page.getByTestId('status')).toHaveText(/Healthy|Recovered|Rebalanced/, SLOW);
+  await fresh.expectCopies(copies);
+  await face(fresh.page, (it) => it.command({ join: { name: '' } }));
+  await expect(fresh.node('G')).toHaveAccessibleName(/, up,/, SLOW);
+  await expect(fresh.page.getByTestId('status')).toHaveText(/Healthy|Recovered|Rebalanced/, SLOW);
 });
