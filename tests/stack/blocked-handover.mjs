@@ -1,13 +1,11 @@
-// A removed node returns in time, and one replica does not take its data until the ring has
-// forgotten some deleted keys.
+// A removed node returns, and one replica does not take its data until some of those keys have been
+// deleted.
 
 import fc from 'fast-check';
-import { bytesOf, DEFAULTS, direct } from './clients.mjs';
+import { direct } from './clients.mjs';
 import { NO_LIMITS } from './limits.mjs';
+import { delay } from './old-copies.mjs';
 import { remove } from './procedures.mjs';
-
-/** A tombstone waits for a minute, and older versions are rejected for another. */
-const FORGOTTEN_MS = 145_000;
 
 const names = (stem) => Array.from({ length: 24 }, (_, i) => `${stem}-${i}`);
 const [DELETED, OWN] = [names('deleted'), names('own')];
@@ -16,7 +14,12 @@ const pick = (list, index) => list[index % list.length];
 export const blockedHandover = fc.oneof(
   { weight: 3, arbitrary: fc.constant(undefined) },
   fc.record(
-    { leaver: fc.nat(11), replica: fc.nat(11), obstacle: fc.constantFrom('full', 'unreachable') },
+    {
+      leaver: fc.nat(11),
+      replica: fc.nat(11),
+      obstacle: fc.constantFrom('full', 'unreachable'),
+      ms: delay,
+    },
     { noNullPrototype: true },
   ),
 );
@@ -41,12 +44,8 @@ async function where({ scheduler }, keys, work) {
 
 /** Writes keys that only the leaver stores, and stops it. Returns the acknowledged keys. */
 async function stopWithOwnWrites({ world, oracle }, leaver) {
-  const { host, thread } = leaver;
-  const how = { ...DEFAULTS, w: 1 };
-  const put = async (key) => {
-    const reply = await thread.run(() => host.put(bytesOf(key), bytesOf(key), {}, how));
-    return reply.outcome !== 'failed';
-  };
+  const put = async (key) =>
+    (await direct(leaver)({ kind: 'put', key, value: key, w: 1 })).outcome === 'ok';
   world.network.loss = { percent: 100, names: null };
   const isReplica = (key) => world.limits.replicasOf(leaver, key).includes(leaver.id);
   const written = await where(world, OWN.filter(isReplica), put);
@@ -63,7 +62,7 @@ export async function checkBlockedHandover(run, drawn, converge) {
   // The tab's link names the first server.
   const [via, ...servers] = members.filter(({ runtime }) => runtime !== 'worker');
   const leaver = pick(servers, drawn.leaver);
-  // A last copy is handed over however late it is.
+  // With one replica, the ring would refuse the removal.
   if (!leaver || config.n < 2 || members.length <= Math.max(config.r, config.w, 2)) return;
   const others = members.filter((one) => one !== leaver);
   const replica = pick(others, drawn.replica);
@@ -76,35 +75,27 @@ export async function checkBlockedHandover(run, drawn, converge) {
   const put = (key) => direct(via)({ kind: 'put', key, value: key });
   const erase = async (key) => {
     const { context } = await read(key);
-    const how = { ...DEFAULTS, context };
-    return (await via.thread.run(() => via.host.delete(bytesOf(key), how))).outcome !== 'failed';
+    return context && (await direct(via)({ kind: 'delete', key, context })).outcome === 'ok';
   };
   world.log(`${leaver.name} is replaced, and returns while ${replica.name} is ${drawn.obstacle}`);
-  // The operator would use `--hand-over` at once.
-  world.isUnattended = true;
   await where(world, DELETED, put);
   await scheduler.pass(1_000);
   const written = await stopWithOwnWrites(run, leaver);
   await scheduler.pass(12_000);
+  leaver.keepsFolder = true;
   await scheduler.settle(remove(run, leaver, via, false));
-  // The operator keeps its folder.
-  leaver.removal = undefined;
   await scheduler.until(() => others.every((one) => one.status().moving_partitions === 0), 20_000);
   const unblock = OBSTACLES[drawn.obstacle](world, replica, leaver);
   leaver.start();
   await scheduler.pass(5_000);
   const deleted = await where(world, DELETED, erase);
-  await scheduler.pass(FORGOTTEN_MS);
+  await scheduler.pass(drawn.ms);
   unblock();
-  await scheduler.pass(20_000);
+  await converge(world);
   const revived = await where(world, deleted, isStored);
   if (revived.length > 0) throw new Error(`deleted keys have come back: ${revived}`);
-  if (leaver.status().is_withholding)
-    oracle.count(`handover withheld from a replica that is ${drawn.obstacle}`);
-
-  world.isUnattended = false;
-  await converge(world);
   const arrived = await where(world, written, isStored);
   const lost = written.filter((key) => !arrived.includes(key));
   if (lost.length > 0) throw new Error(`the writes of ${leaver.name} have not arrived: ${lost}`);
+  oracle.count(`handover to a replica that was ${drawn.obstacle}`);
 }

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import fc from 'fast-check';
 import { Peer } from '../../www/pkg/dynamo_peer.js';
-import { addItem, bytesOf, DEFAULTS, direct } from './clients.mjs';
+import { addItem, deleteItems, direct } from './clients.mjs';
 import { RING } from './machines.mjs';
 
 const HEADER_BYTES = 28;
@@ -81,15 +81,10 @@ function checkedDamage({ world, oracle }, machine, { kind, permille, isRecent })
 async function writeAndDelete({ world, oracle }, machine) {
   const { scheduler } = world;
   const [send, stamp] = [direct(machine), scheduler.now];
-  const all = async (work) =>
-    (await scheduler.settle(Promise.all([0, 1, 2, 3].map(work)), 300)).value;
-  const puts = await all((i) => send({ kind: 'put', key: `deleted-${stamp}-${i}`, value: 'v' }));
+  const all = (work) => scheduler.settle(Promise.all([0, 1, 2, 3].map(work)), 300);
+  await all((i) => addItem(oracle, send, `deleted-${stamp}-${i}`, true));
   await all((i) => addItem(oracle, send, `kept-${stamp}-${i}`));
-  await all((i) => {
-    const [{ host, thread }, context] = [machine, puts?.[i].context];
-    const remove = () => host.delete(bytesOf(`deleted-${stamp}-${i}`), { ...DEFAULTS, context });
-    return host && context && thread.run(remove);
-  });
+  await all((i) => deleteItems(oracle, send, `deleted-${stamp}-${i}`));
 }
 
 const fields = {

@@ -16,11 +16,10 @@ export async function askHealth({ world, oracle }, machine) {
   if (answer?.status !== 'healthy' || !machine.isRunning) return answer;
   // Nobody can tell a removed node without a link from one that is gone.
   const isLinked = (id) => linked.includes(id) && host.links.nodes().includes(id);
-  const counts = ({ id, name }) => isLinked(id) && !answer.withholding.includes(name);
   const removed = machine.status().members.filter(({ membership }) => membership === 'removed');
   oracle.checkHealthy(
     askedAt,
-    removed.flatMap((one) => (counts(one) ? [] : one.id)),
+    removed.flatMap(({ id }) => (isLinked(id) ? [] : id)),
   );
   return answer;
 }

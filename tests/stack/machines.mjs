@@ -160,7 +160,7 @@ export class Server extends Machine {
   }
 
   /** Does nothing if the server is running, or its folder was deleted. */
-  start({ handsOver, zone: givenZone } = {}) {
+  start({ zone: givenZone } = {}) {
     const { name, world, founders, address } = this;
     if (this.thread?.isEnded === false || !world.machines.includes(this)) return;
     const { config } = world;
@@ -192,7 +192,6 @@ export class Server extends Machine {
         connect: dial,
         targets,
         siblingPaths: this.keepsFaults ? this.seeds.map((seed) => `/${seed}`) : [],
-        handsOver,
         rejoins: this.runtime === 'process',
         faults: this.keepsFaults ? this.#faults : undefined,
         faultTarget: { store: (state) => (this.#faults = state) },

@@ -230,6 +230,16 @@ export class Oracle {
     for (const [item, write] of this.writes) write.isReplicated &&= restored.has(item);
   }
 
+  /** The ring has settled. A write or a tombstone that some disk has kept has no excuse. */
+  revokeExcuses() {
+    for (const machine of this.world.machines) {
+      for (const item of this.#copiesOn(machine).all) {
+        const write = this.writes.get(item);
+        if (write) write.mayBeLost = false;
+      }
+    }
+  }
+
   /** Excuses the writes that only hinted replicas hold, for a ring that never hands those off. */
   excuseHints() {
     const disks = this.world.machines.map((machine) => this.#copiesOn(machine));
@@ -246,8 +256,9 @@ export class Oracle {
   }
 
   /**
-   * A write may be lost from now on if no other disk has a copy of it. A copy that is being handed
-   * over does not count if the lost disk had the write too: it may have confirmed the handover.
+   * A write that a disk loses may be lost from now on if no other disk has a copy of it. A copy that
+   * is being handed over counts only if it still exists once the ring has settled, because the lost
+   * disk may have confirmed the handover.
    */
   #onDiskLost(machine, restored = new Set()) {
     this.diskLostAt = this.scheduler.now;
@@ -258,8 +269,10 @@ export class Oracle {
     for (const [item, write] of this.writes) {
       // A leaving node is responsible for a write only while it is a replica of the key.
       if (lost.has(item)) write.isReplicated &&= replicasOf(write.key).some(isLeaving);
+      // A journal with latent damage no longer shows all that its node had stored.
+      const wasStored = lost.has(item) || machine.disk.hasLatentDamage;
       const survives = disks.some(({ all, kept }) => (lost.has(item) ? kept : all).has(item));
-      if (!survives && !restored.has(item)) this.#excuse(write);
+      if (wasStored && !survives && !restored.has(item)) this.#excuse(write);
     }
   }
 
@@ -281,9 +294,12 @@ export class Oracle {
     const replicas = new Map(names.map((key) => [key, peer.report(key, 0, '').key.replicas]));
     peer.free();
     const isKept = ([key]) => moving_partitions === 0 && replicas.get(key).includes(id);
-    const items = (copies) => new Set(itemsIn(JSON.stringify(copies)));
+    const tombstoneIn = ([key, versions]) =>
+      versions.some(({ deleted }) => deleted) ? (this.writes.tombstones.get(key) ?? []) : [];
+    const items = (records) =>
+      new Set([...itemsIn(JSON.stringify(records)), ...records.flatMap(tombstoneIn)]);
     const copies = {
-      all: items([keys, hints]),
+      all: items([...Object.entries(keys), ...hints.map(({ key, versions }) => [key, versions])]),
       kept: items(Object.entries(keys).filter(isKept)),
       view,
       isMoving: moving_partitions > 0,

@@ -9,19 +9,19 @@ import { addItem, direct } from './clients.mjs';
 import { checkRestore } from './limits.mjs';
 import { RING } from './machines.mjs';
 import { CHOICES } from './settings.mjs';
-import { itemsIn } from './writes.mjs';
 
 const node = fc.nat(11);
 /** `ring remove` polls at about this rate. */
 const POLL_MS = 400;
 
-const serversOf = ({ machines }) => machines.filter(({ runtime }) => runtime !== 'worker');
+export const serversOf = ({ machines }) => machines.filter(({ runtime }) => runtime !== 'worker');
+const textOf = (bytes) => new TextDecoder().decode(bytes);
 const pick = (list, index) => list[index % list.length];
 const isMember = (machine) => machine.status()?.membership === 'member';
-const isResponsive = (machine) => isMember(machine) && !machine.thread.isPaused;
+export const isResponsive = (machine) => isMember(machine) && !machine.thread.isPaused;
 
 /** Whether a node can start from these bytes with these settings. */
-function opens({ name }, bytes, config) {
+export function opens({ name }, bytes, config) {
   try {
     new Peer(JSON.stringify({ ...RING, name, config }), bytes).free();
     return true;
@@ -33,7 +33,8 @@ function opens({ name }, bytes, config) {
 
 /** Deletes the folders of the nodes that the operator was removing, once that is reported done. */
 export function discardRemoved({ world, oracle }) {
-  for (const machine of serversOf(world).filter(({ removal }) => removal)) {
+  const isDisposable = ({ removal, keepsFolder }) => removal && !keepsFolder;
+  for (const machine of serversOf(world).filter(isDisposable)) {
     // For a running node, the manual says to wait for its own word.
     const witness = machine.thread.isEnded ? machine.removal.via : machine;
     if (isRemoved(machine, witness) && serversOf(world).length > 1)
@@ -60,7 +61,6 @@ function discard({ world, oracle }, machine) {
 
 /** Does what only an operator can after disks are lost, or servers have gone. */
 export function attend({ world, oracle }) {
-  if (world.isUnattended) return;
   // The tab's link names a server that has moved or is gone.
   if (!world.mustServe && world.tab.supervisors.size > 0 && world.tab.via !== world.link.via) {
     oracle.stopTab();
@@ -78,29 +78,12 @@ export function attend({ world, oracle }) {
     machine.start();
   }
   forceForgottenRemovals(world);
-  attendLateReturns(world, oracle);
   // A removed node that knows none of the present members never learns of its removal.
   for (const machine of serversOf(world).filter(isMember)) {
     const others = machine.status().members.filter(({ id }) => id !== machine.id);
     const isOrphan = others.every(({ name }) => world.discarded.includes(name));
     if (isOrphan && world.machines.some((one) => isRemoved(machine, one))) {
       discard({ world, oracle }, machine);
-    }
-  }
-}
-
-/** Starts a server that withholds its data with `--hand-over`, and clears a worker's storage. */
-function attendLateReturns(world, oracle) {
-  for (const machine of world.machines.filter((one) => one.status()?.is_withholding)) {
-    oracle.count('late return of a removed node');
-    if (machine.runtime === 'worker') {
-      oracle.stopTab();
-      oracle.onDiscarded(machine, world.abandoned.has(machine.name));
-      machine.disk.replace(Buffer.alloc(0));
-      world.reloadTab();
-    } else {
-      oracle.stop(machine);
-      machine.start({ handsOver: true });
     }
   }
 }
@@ -285,15 +268,19 @@ export const PROCEDURES = {
       const records = await exportThrough(world, via);
       if (!records) return;
       oracle.count('export');
-      const values = records.flatMap(({ versions }) => versions.map(({ value }) => value));
-      const exported = itemsIn(Buffer.concat(values).toString());
-      const missing = oracle.writes.due(began).filter((item) => !exported.includes(item));
-      const lacking = missing.filter((item) => reachable.has(item));
-      if (lacking.length > 0) scheduler.fail(`an export lacks ${lacking}`);
+      const exported = new Map(records.map(({ key, versions }) => [textOf(key), versions]));
+      const due = oracle.writes.due(began).filter((item) => reachable.has(item));
+      for (const key of oracle.writes.writtenKeys) {
+        const values = (exported.get(key) ?? []).map(({ value }) => textOf(value));
+        const violation = oracle.writes.violation(key, values, due);
+        if (violation) scheduler.fail(`in an export, ${violation}`);
+      }
       await checkRestore(world, oracle, records);
       // Under another versioning, an import is a write that may replace others.
       if ((world.config.versioning ?? 'dotted') !== 'dotted') return;
-      const imported = thread.run(() => importRecords(host, records));
+      // An import is meant to bring back what is deleted after the export.
+      const lasting = records.filter(({ key }) => !textOf(key).startsWith('deleted-'));
+      const imported = thread.run(() => importRecords(host, lasting));
       imported.then(
         () => oracle.count('import'),
         (error) => world.log(`the import failed: ${error.message}`),

@@ -12,6 +12,7 @@ import {
   mergeNamedKeys,
   namedKeys,
 } from './limits.mjs';
+import { OLD_COPY_STEPS, oldCopies, withOldCopies } from './old-copies.mjs';
 import { Oracle } from './oracle.mjs';
 import { Passes } from './passes.mjs';
 import { attend, discardRemoved } from './procedures.mjs';
@@ -22,6 +23,7 @@ import { replace, World } from './world.mjs';
 import { checkVerdict, loseZoneInMove } from './zone-loss.mjs';
 import { checkZones, loseZone, stepsOf, ZONE_STEPS, zones } from './zones.mjs';
 
+const ALL_STEPS = { ...STEPS, ...ZONE_STEPS, ...OLD_COPY_STEPS };
 const RECOVERY_MS = 180_000;
 /** The mean load divided by the maximum load, in replicas of partitions. */
 const EFFICIENCY_MIN = 0.75;
@@ -51,6 +53,7 @@ export const cases = fc.record(
     traffic,
     zones,
     blockedHandover,
+    oldCopies,
   },
   { noNullPrototype: true },
 );
@@ -78,7 +81,7 @@ export async function runCase(given, script = async () => {}) {
   const world = new World(given);
   const oracle = new Oracle(world);
   const take = async (one) => {
-    const { needsRecovery, run } = STEPS[one.type] ?? ZONE_STEPS[one.type];
+    const { needsRecovery, run } = ALL_STEPS[one.type];
     if (needsRecovery && world.config.safe_recovery === false) return;
     discardRemoved({ world, oracle });
     world.log(JSON.stringify(one));
@@ -104,7 +107,7 @@ export async function runCase(given, script = async () => {}) {
     }
     const stopAsking = given.asksHealth ? keepAsking({ world, oracle }) : undefined;
     world.network.mbit = given.traffic?.mbit ?? Infinity;
-    for (const one of stepsOf(given)) await take(one);
+    for (const one of withOldCopies(stepsOf(given), given)) await take(one);
     await script({ world, oracle, take });
     await endFaults(world, oracle);
     let members = await convergeWithQuorum(world);
@@ -226,13 +229,12 @@ function unrest(world) {
       .join();
   for (const status of statuses) {
     const { node, membership } = status;
-    if (status.is_withholding) return `${node} withholds its data`;
     const isStuck = status.refused_keys.length > 0 && holdsOnlyNamedKeys(world, node);
     const hints = config.hinted_handoff === false || isStuck ? 0 : status.hints;
-    const keys = isStuck ? 0 : status.keys;
+    const records = status.keys + status.deleted_keys;
+    const keys = isStuck ? 0 : records;
     // A node never finishes leaving while it holds what it cannot hand off.
-    if (membership === 'leaving' && keys === 0 && hints + keys < status.hints + status.keys)
-      continue;
+    if (membership === 'leaving' && keys === 0 && hints < status.hints + records) continue;
     if (isStuck && keepsLastPartition(status)) continue;
     if (status.full_nodes.length > 0) return `${node} takes ${status.full_nodes} for full`;
     if (membership === 'joining' || membership === 'leaving') return `${node} is ${membership}`;
@@ -284,25 +286,25 @@ async function convergeWithQuorum(world) {
   return convergeWithQuorum(world);
 }
 
-/** Every member must serve, and a read of all replicas must return every acknowledged write. */
+/** Every member must serve, and a read of all replicas must obey every acknowledged write. */
 async function checkService(world, oracle, members) {
   const { scheduler, config } = world;
   const writes = members.map((machine) => addItem(oracle, direct(machine), `via-${machine.name}`));
   const { value: replies = [{}] } = await scheduler.settle(Promise.all(writes));
   const failed = replies.find(({ outcome }) => outcome !== 'ok');
   if (failed) throw new Error(`the ring does not serve: ${failed.error}`);
+  oracle.revokeExcuses();
   if (config.hinted_handoff === false) oracle.excuseHints();
   const [keys, due] = [oracle.writes.writtenKeys, oracle.writes.due()];
   const r = Math.min(config.n, members.length);
   const read = (key, i) => direct(members[i % members.length])({ kind: 'get', key, r });
   const { value: reads } = await scheduler.settle(Promise.all(keys.map(read)));
   oracle.counts.verified = due.length;
+  for (const item of due) if (oracle.writes.get(item).deletedItems) oracle.count('verified delete');
   for (const [i, key] of keys.entries()) {
     if (reads[i].outcome !== 'ok') throw new Error(`the ring does not serve: ${reads[i].error}`);
-    const isMissing = (item) =>
-      oracle.writes.get(item).key === key && !reads[i].items.includes(item);
-    const missing = due.filter(isMissing);
-    if (missing.length > 0) throw new Error(`acknowledged writes to ${key} are lost: ${missing}`);
+    const violation = oracle.writes.violation(key, reads[i].values, due);
+    if (violation) throw new Error(violation);
   }
 }
 

@@ -2,6 +2,7 @@
 // docs/contributing/writing-tests.md.
 
 import { beforeAll, expect, test } from 'vitest';
+import { SOURCES } from './old-copies.mjs';
 import { runSeed } from './run.mjs';
 import { loadModule } from './world.mjs';
 
@@ -21,9 +22,10 @@ const JUDGED = [
   ...['loss of a zone', 'service without a zone', 'loss of a zone during transfers'],
   ...['pass of a replica', 'concurrent pass under the same tokens'],
   ...[true, false, 'misplaced node', 'relay'].map((verdict) => `verdict on zones: ${verdict}`),
-  ...['full', 'unreachable'].map(
-    (obstacle) => `handover withheld from a replica that is ${obstacle}`,
-  ),
+  ...['full', 'unreachable'].map((obstacle) => `handover to a replica that was ${obstacle}`),
+  'verified delete',
+  ...Object.keys(SOURCES).map((source) => `old copy: ${source}`),
+  'old copy, minutes after a delete',
   ...['large value', 'quiet ring', 'slow read: timeout'],
   ...['outage', 'lost disk', 'join'].map((fault) => `slow recovery: ${fault}`),
 ];

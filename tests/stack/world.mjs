@@ -43,8 +43,8 @@ export class World {
   page = null;
   /** While every request must succeed, the operator does not reload the tab. */
   mustServe = false;
-  /** While this is set, the operator does nothing. */
-  isUnattended = false;
+  /** The old copies that have been set aside, by id: `{ source, bringBack }`. */
+  oldCopies = new Map();
   /** The results of the removals that were requested. */
   removals = [];
   /** The nodes whose partitions a forced removal said that it abandons. */

@@ -200,7 +200,8 @@ export async function loseZone(run, members, index) {
   const serve = async (key) => {
     const read = await via({ kind: 'get', key });
     const put = await via({ kind: 'put', key: `after-${key}`, value: 'v' });
-    const isMissing = due.some((item) => oracle.writes.get(item).key === key) && !read.values?.[0];
+    const isValue = (write) => write.key === key && !write.deletedItems;
+    const isMissing = due.some((item) => isValue(oracle.writes.get(item))) && !read.values?.[0];
     return read.error ?? put.error ?? (isMissing ? `${key} is missing` : []);
   };
   const { value: errors } = await scheduler.settle(
