@@ -3,7 +3,7 @@
 import { beforeAll, describe, expect, test } from 'vitest';
 import { HealthCheck } from '../../www/pkg/dynamo_peer.js';
 import { runCheck } from '../../www/shared/observer/health-check';
-import { addItem, bytesOf, DEFAULTS, direct } from './clients.mjs';
+import { addItem, direct } from './clients.mjs';
 import { askHealth } from './health.mjs';
 import { runCase } from './run.mjs';
 import { command } from './steps.mjs';
@@ -166,18 +166,17 @@ describe.each([3, 5])('on %i nodes', (size) => {
       expect(result).toMatchObject({ status: 'healthy', keys: { replicated: 1 } });
     }));
 
-  test('a tombstone that is garbage-collected during a check has arrived', () =>
+  test('a deleted key is counted apart, however long a check takes', () =>
     onRing(size, async ({ world, settled, checkWith }) => {
-      const [a] = world.machines;
-      const { context } = await settled(direct(a)({ kind: 'put', key: 'gone', value: 'v' }));
-      await settled(a.thread.run(() => a.host.delete(bytesOf('gone'), { ...DEFAULTS, context })));
+      const send = direct(world.machines[0]);
+      const { context } = await settled(send({ kind: 'put', key: 'gone', value: 'v' }));
+      await settled(send({ kind: 'delete', key: 'gone', context }));
       await world.scheduler.pass(500);
-      const early = world.machines.find((machine) => machine.status().keys > 0);
+      const early = world.machines.find((machine) => machine.status().deleted_keys > 0);
       const result = await checkWith(async (machine, round) => {
-        const isStored = () => world.machines.some((one) => one.status().keys > 0);
-        while (round === 3 && machine !== early && isStored()) await wait(1_000);
+        if (round === 3 && machine !== early) await wait(70_000);
       }, true);
-      expect(result).toMatchObject({ status: 'healthy', keys: { replicated: 1 } });
+      expect(result).toMatchObject({ status: 'healthy', keys: { replicated: 0 }, deleted_keys: 1 });
       expect(result.nodes.map(({ keys }) => keys)).toEqual(Array(size).fill(0));
     }));
 

@@ -1,4 +1,5 @@
-// A node that is removed while it runs finishes without `--hand-over`, however long that takes.
+// A node that is removed while it runs keeps its last partition until it has delivered its hints and
+// refused keys, however long that takes.
 
 import { createHash } from 'node:crypto';
 import { beforeAll, describe, expect, test } from 'vitest';
@@ -10,7 +11,7 @@ import { loadModule } from './world.mjs';
 
 beforeAll(loadModule);
 
-const REAP_AFTER_MS = 60_000;
+const MINUTE_MS = 60_000;
 const KEYS = Array.from({ length: 60 }, (_, i) => `key-${i}`);
 
 const putAll = ({ scheduler }, puts) =>
@@ -25,7 +26,6 @@ function remove({ scheduler, machines: [{ host, thread }] }, { id }) {
 async function expectRemoved(world, leaver, ms) {
   await world.scheduler.until(() => leaver.status().membership === 'removed', ms, 500);
   expect(leaver.status()).toMatchObject({ membership: 'removed', keys: 0, hints: 0 });
-  expect(world.lines.filter((line) => line.includes('deleted keys'))).toEqual([]);
 }
 
 describe.each(['process', 'worker'])('the removal of a running %s finishes', (runtime) => {
@@ -38,14 +38,14 @@ describe.each(['process', 'worker'])('the removal of a running %s finishes', (ru
     return world.machines.at(-1);
   }
 
-  test('over a link so slow that it outlasts reap_after_ms', () =>
+  test('over a link so slow that it takes more than a minute', () =>
     runCase(ring(3), async ({ world }) => {
       const { scheduler, network, machines } = world;
       const leaver = await join(world);
       await writeValues(world, machines[0], 240, 100_000);
       network.mbit = 0.5;
       await remove(world, leaver);
-      await scheduler.pass(REAP_AFTER_MS + 5_000);
+      await scheduler.pass(MINUTE_MS + 5_000);
       expect(leaver.status().membership).toBe('leaving');
       await expectRemoved(world, leaver, 600_000);
     }));
@@ -65,7 +65,7 @@ describe.each(['process', 'worker'])('the removal of a running %s finishes', (ru
         keys.map((key) => [a, key, key]),
       );
       await remove(world, leaver);
-      await world.scheduler.pass(2 * REAP_AFTER_MS);
+      await world.scheduler.pass(2 * MINUTE_MS);
       expect(leaver.status().hints).toBeGreaterThan(0);
       expect(a.status()).toMatchObject({ moving_partitions: 1, waiting_for: ['A'] });
       expect(waitingForDown(a.status())).toMatch(/^waiting for C .*down/);
@@ -92,7 +92,7 @@ describe.each(['process', 'worker'])('the removal of a running %s finishes', (ru
       await remove(world, leaver);
       await world.scheduler.pass(10_000);
       if (isJoined) world.addServer({ runtime: 'process', seeds: ['A'] });
-      await world.scheduler.pass(2 * REAP_AFTER_MS);
+      await world.scheduler.pass(2 * MINUTE_MS);
       expect(leaver.status()).toMatchObject({ membership: 'leaving', keys: 1 });
       expect(a.status().moving_partitions).toBe(1);
 

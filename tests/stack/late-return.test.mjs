@@ -1,11 +1,11 @@
-// A removed node that returns after the ring has collected its tombstones.
+// A removed node that returns hands over all that it has, and revives no deleted key.
 
 import { beforeAll, expect, test } from 'vitest';
-import { report } from '../../www/server/cli/ring/health-report';
-import { bytesOf, DEFAULTS, direct } from './clients.mjs';
+import { direct } from './clients.mjs';
 import { askHealth } from './health.mjs';
 import { NO_LIMITS } from './limits.mjs';
-import { ring, runCase } from './run.mjs';
+import { remove } from './procedures.mjs';
+import { converge, ring, runCase } from './run.mjs';
 import { loadModule } from './world.mjs';
 import { firewall } from './zone-loss.mjs';
 
@@ -13,8 +13,9 @@ beforeAll(loadModule);
 
 const KEYS = Array.from({ length: 40 }, (_, i) => `stored-${i}`);
 const OWN_KEYS = Array.from({ length: 200 }, (_, i) => `only-on-d-${i}`);
+/** A real node ignores this setting. One that obeyed it would fail these tests. */
 const modes = { reap_after_ms: 10_000 };
-/** Long enough to replace a dead node, to collect tombstones, and to stop rejecting old versions. */
+/** Long enough to replace a dead node, and several times `reap_after_ms`. */
 const LONG_MS = 50_000;
 /** A view is longer than this, and a handshake or a probe's response shorter. */
 const VIEW_BYTES_MIN = 400;
@@ -26,7 +27,30 @@ const fill = (world) =>
 
 async function readable(world) {
   const reads = await each(world, (key) => direct(world.machines[0])({ kind: 'get', key }));
-  return KEYS.filter((_, i) => reads[i].values.join());
+  return KEYS.filter((_, i) => reads[i].values.length > 0);
+}
+
+async function deleteKeys(world) {
+  const send = direct(world.machines[0]);
+  await world.scheduler.pass(15_000);
+  await each(world, async (key) => {
+    const { context } = await send({ kind: 'get', key, r: 3 });
+    await send({ kind: 'delete', key, context });
+  });
+}
+
+async function deleteAndWait(world) {
+  await deleteKeys(world);
+  await world.scheduler.pass(LONG_MS);
+  expect(world.machines[0].status().keys).toBe(0);
+}
+
+/** Expects that a node finishes its removal with an empty store. */
+async function expectHandedOver({ scheduler }, machine) {
+  await scheduler.until(() => machine.status()?.membership === 'removed', 30_000, 500);
+  await scheduler.pass(5_000);
+  const empty = { keys: 0, deleted_keys: 0, hints: 0 };
+  expect(machine.status()).toMatchObject({ membership: 'removed', ...empty });
 }
 
 function force({ scheduler, machines: [{ host, thread }] }, { id }) {
@@ -46,7 +70,7 @@ const ABSENCES = {
   'cut off': ({ world }, machine) => firewall(world, (...pair) => pair.includes(machine)),
 };
 
-test.each(Object.keys(ABSENCES))('a node that was %s revives keys only on request', (absence) =>
+test.each(Object.keys(ABSENCES))('a node that was %s revives no key', (absence) =>
   runCase(ring(4, { modes }), async (run) => {
     const { world, oracle } = run;
     const { scheduler, network } = world;
@@ -61,13 +85,7 @@ test.each(Object.keys(ABSENCES))('a node that was %s revives keys only on reques
     const bringBack = await ABSENCES[absence](run, d);
     c.start();
     await force(world, d);
-    await scheduler.pass(15_000);
-    await each(world, async (key) => {
-      const { context } = await direct(a)({ kind: 'get', key, r: 3 });
-      await a.thread.run(() => a.host.delete(bytesOf(key), { ...DEFAULTS, context }));
-    });
-    await scheduler.pass(LONG_MS);
-    expect(a.status().keys).toBe(0);
+    await deleteAndWait(world);
 
     // For some rounds of handoff, the news of its removal is lost, but probes get through.
     const { carries } = network;
@@ -80,27 +98,42 @@ test.each(Object.keys(ABSENCES))('a node that was %s revives keys only on reques
     await scheduler.settle(direct(d)({ kind: 'get', key: stored }));
     await scheduler.pass(2_000);
     network.carries = carries;
-    for (const options of [{}, { handsOver: true }]) {
-      await scheduler.pass(5_000);
-      expect(await readable(world)).toEqual([]);
-      expect(d.status()).toMatchObject({ keys, hints, is_withholding: true });
-      const { value: health } = await scheduler.settle(askHealth(run, a));
-      expect(health).toMatchObject({ status: 'healthy', withholding: ['D'] });
-      oracle.stop(d);
-      d.start(options);
-    }
-    await scheduler.pass(15_000);
-    expect(world.lines.filter((line) => /D: .*--hand-over/.test(line))).toHaveLength(2);
-    expect([await readable(world), d.status().membership]).toEqual([KEYS, 'removed']);
+    expect(await readable(world)).toEqual([]);
+    await expectHandedOver(world, d);
+    expect(await readable(world)).toEqual([]);
+    const { value: health } = await scheduler.settle(askHealth(run, a));
+    expect(health.status).toBe('healthy');
   }),
 );
 
-test('a late node hands over exactly the partitions whose replicas have all left', () =>
+test('writes that only two removed nodes have are readable when those return a minute later', () =>
+  runCase(ring(5), async (run) => {
+    const { world, oracle } = run;
+    const { scheduler, machines } = world;
+    const [stayers, leavers] = [machines.slice(0, 3), machines.slice(3)];
+    for (const machine of stayers) oracle.stop(machine);
+    await scheduler.pass(12_000);
+    const puts = await each(world, (key) => direct(leavers[0])({ kind: 'put', key, value: key }));
+    expect(puts.map(({ outcome }) => outcome)).toEqual(KEYS.map(() => 'ok'));
+    for (const machine of leavers) oracle.stop(machine);
+    for (const machine of stayers) machine.start();
+    await scheduler.pass(12_000);
+    for (const machine of leavers) {
+      machine.keepsFolder = true;
+      await scheduler.settle(remove(run, machine, stayers[0], false));
+    }
+    await scheduler.pass(75_000);
+    expect(await readable(world)).toEqual([]);
+    for (const machine of leavers) machine.start();
+    await scheduler.pass(30_000);
+    expect(await readable(world)).toEqual(KEYS);
+    for (const machine of leavers) await expectHandedOver(world, machine);
+  }));
+
+test('a late node hands over the partitions whose replicas have all left, and the others', () =>
   runCase(ring(4, { modes, quorum: [2, 1, 2] }), async ({ world, oracle }) => {
-    const [a, , c, d] = world.machines;
+    const [, , c, d] = world.machines;
     await fill(world);
-    const isOn = (key, { id }) => world.limits.replicasOf(a, key).includes(id);
-    const shared = KEYS.filter((key) => isOn(key, d) && !isOn(key, c));
     for (const machine of [c, d]) oracle.stop(machine);
     for (const machine of [c, d]) await force(world, machine);
     await world.scheduler.pass(LONG_MS);
@@ -108,21 +141,21 @@ test('a late node hands over exactly the partitions whose replicas have all left
     d.start();
     await world.scheduler.pass(5_000);
     expect(await readable(world)).toEqual(KEYS);
-    expect(Object.keys(world.limits.stateOf(d).keys).sort()).toEqual(shared.sort());
-    expect(d.status().is_withholding).toBe(true);
+    await expectHandedOver(world, d);
   }));
 
-test('a worker keeps its data too, and says how to join again', () =>
+test('a removed worker hands over its data too, when its tab is opened again', () =>
   runCase(ring(3, { modes }), async ({ world, oracle }) => {
     world.addWorker({ config: world.config });
     await world.scheduler.pass(4_000);
     await fill(world);
     oracle.stopTab();
     await force(world, world.machine('D'));
-    await world.scheduler.pass(20_000);
+    await deleteAndWait(world);
     world.reloadTab();
-    await world.scheduler.pass(2_000);
-    expect(world.lines.join('\n')).toMatch(/D: .*could bring deleted keys back.*&as=/);
+    await converge(world);
+    expect(world.machine('D').status()).toMatchObject({ keys: 0, hints: 0 });
+    expect(await readable(world)).toEqual([]);
   }));
 
 /** Stops C, and writes every key, so that D also holds hints. */
@@ -133,22 +166,6 @@ async function fillWithHints({ world, oracle }) {
   await fill(world);
   await world.scheduler.pass(500);
   expect(d.status().hints).toBeGreaterThan(0);
-}
-
-async function deleteKeys(world) {
-  const [a] = world.machines;
-  await world.scheduler.pass(15_000);
-  await each(world, async (key) => {
-    const { context } = await direct(a)({ kind: 'get', key, r: 3 });
-    await a.thread.run(() => a.host.delete(bytesOf(key), { ...DEFAULTS, context }));
-  });
-}
-
-/** Deletes every key, and waits until the ring accepts old versions of them again. */
-async function deleteAndCollect(world) {
-  await deleteKeys(world);
-  await world.scheduler.pass(LONG_MS);
-  expect(world.machines[0].status().keys).toBe(0);
 }
 
 const hasLeft = (machine) => machine.status() && machine.status().membership !== 'member';
@@ -185,13 +202,12 @@ test.each(INTERRUPTIONS)(
       const d = world.machines[3];
       await fillWithHints(run);
       await REMOVALS[removal](run);
-      expect(d.status()).toMatchObject({ membership: 'leaving', is_withholding: false });
+      expect(d.status().membership).toBe('leaving');
       const bringBack = await ABSENCES[absence](run, d);
-      await deleteAndCollect(world);
+      await deleteAndWait(world);
       bringBack();
-      await world.scheduler.pass(15_000);
+      await expectHandedOver(world, d);
       expect(await readable(world)).toEqual([]);
-      expect(d.status().is_withholding).toBe(true);
     }),
 );
 
@@ -206,41 +222,17 @@ async function strandHints(run) {
   expect(d.status().hints).toBeGreaterThan(0);
 }
 
-const hasWarned = ({ lines }) => lines.some((line) => line.includes('--hand-over'));
-
-test.each([
-  [0, false],
-  [LONG_MS, true],
-])('a node that was replaced, and waits %i ms for a member, is late: %s', (ms, isLate) =>
-  runCase(ring(4, { modes: { reap_after_ms: 30_000 } }), async (run) => {
+test('a node that was replaced delivers its hints, however long it waits for a member', () =>
+  runCase(ring(4, { modes }), async (run) => {
     const { world } = run;
     const [, , c, d] = world.machines;
     await strandHints(run);
-    await world.scheduler.pass(ms);
+    await world.scheduler.pass(LONG_MS);
     c.start();
-    await world.scheduler.pass(10_000);
-    expect([d.status().hints > 0, hasWarned(world)]).toEqual([isLate, isLate]);
-  }),
-);
-
-test('a replaced node stops ten seconds before the minute ends, for packets in flight', () =>
-  runCase(ring(4), async (run) => {
-    const { world } = run;
-    const d = world.machines[3];
-    await fillWithHints(run);
-    run.oracle.stop(d);
-    const removedAt = world.scheduler.now;
-    await force(world, d);
-    world.machines[2].start();
-    await world.scheduler.pass(25_000);
-    OBSTACLES['unreachable from it'](world);
-    d.start();
-    await world.scheduler.until(() => d.status()?.is_withholding, 60_000, 100);
-    expect((world.scheduler.now - removedAt) / 1000).toBeCloseTo(50, 0);
-    world.network.loss = null;
+    await expectHandedOver(world, d);
   }));
 
-test('a removal that takes long, and is interrupted, does not make its node late', () =>
+test('a removal that takes long, and is interrupted, finishes', () =>
   runCase(ring(4, { modes }), async (run) => {
     const { world } = run;
     const [, , c, d] = world.machines;
@@ -252,11 +244,10 @@ test('a removal that takes long, and is interrupted, does not make its node late
     bringBack();
     await world.scheduler.pass(5_000);
     c.start();
-    await world.scheduler.pass(20_000);
-    expect([d.status().membership, hasWarned(world)]).toEqual(['removed', false]);
+    await expectHandedOver(world, d);
   }));
 
-test('contact with a node that has been removed meanwhile does not keep a node in time', () =>
+test('two removed nodes that had contact only with each other revive no key', () =>
   // D must draw E often enough for gossip.
   runCase(ring(5, { modes: { ...modes, gossip_interval_ms: 250 } }), async (run) => {
     const { world } = run;
@@ -266,14 +257,13 @@ test('contact with a node that has been removed meanwhile does not keep a node i
     const isApart = (machine) => machine === d || machine === e;
     const reconnect = await firewall(world, (one, other) => isApart(one) !== isApart(other));
     await force(world, e);
-    await deleteAndCollect(world);
+    await deleteAndWait(world);
     reconnect();
-    await world.scheduler.pass(15_000);
+    for (const machine of [d, e]) await expectHandedOver(world, machine);
     expect(await readable(world)).toEqual([]);
-    expect(d.status().is_withholding).toBe(true);
   }));
 
-test('a node that was given up in time, and is then suspended, still hands over its last copies', () =>
+test('a node that was removed by force, and is then suspended, hands over its last copies', () =>
   runCase(ring(3, { modes, quorum: [1, 1, 1] }), async (run) => {
     const { world, oracle } = run;
     const c = world.machines[2];
@@ -305,7 +295,7 @@ const OBSTACLES = {
   },
 };
 
-/** Removes D, which returns in time, with writes that no other node has. C accepts none of them. */
+/** Removes D, which returns with writes that no other node has. C accepts none of them. */
 async function blockHandover({ world, oracle }, obstacle) {
   const { scheduler } = world;
   const [a, , , d] = world.machines;
@@ -325,30 +315,18 @@ async function blockHandover({ world, oracle }, obstacle) {
 }
 
 test.each(Object.keys(OBSTACLES))(
-  'a removed node that waits long for a replica that is %s revives no key, and keeps its own writes',
+  'a removed node that waits long for a replica that is %s revives no key, and delivers its own writes',
   (obstacle) =>
     runCase(ring(4, { modes, quorum: [3, 2, 1] }), async (run) => {
-      const { world, oracle } = run;
+      const { world } = run;
       const [a, , c, d] = world.machines;
       const unblock = await blockHandover(run, obstacle);
       await deleteKeys(world);
       await world.scheduler.pass(LONG_MS);
-      expect(KEYS.filter((key) => key in world.limits.stateOf(a).keys)).toEqual([]);
+      expect(d.status().keys).toBeGreaterThan(0);
       unblock();
-      await world.scheduler.pass(30_000);
+      await expectHandedOver(world, d);
       expect(await readable(world)).toEqual([]);
-
-      const { keys, hints, is_withholding } = d.status();
-      expect([is_withholding, keys > 0]).toEqual([true, true]);
-      const amount = new RegExp(`withholds ${keys} keys and ${hints} hints?\\b.*--hand-over`);
-      const { value: health } = await world.scheduler.settle(askHealth(run, a));
-      expect(report({ ...health, ring: 'r' })).toMatch(amount);
-      expect(world.lines.filter((line) => amount.test(line))).toHaveLength(1);
-
-      oracle.stop(d);
-      d.start({ handsOver: true });
-      await world.scheduler.pass(30_000);
-      expect(d.status().membership).toBe('removed');
       const isOnC = (key) => world.limits.replicasOf(a, key).includes(c.id);
       const stored = world.limits.stateOf(c).keys;
       expect(OWN_KEYS.filter((key) => key in stored)).toEqual(OWN_KEYS.filter(isOnC));
@@ -384,7 +362,7 @@ test('a machine that was removed, and replaced under a new name, revives no key 
     await world.scheduler.settle(a.thread.run(() => a.host.operator.remove(old.id, false)));
     await world.scheduler.settle(world.addServer({ runtime: 'process', seeds: ['A'] }));
     const successor = world.machine('D');
-    await deleteAndCollect(world);
+    await deleteAndWait(world);
 
     // Under one name, the old machine would take the place of its restarting successor.
     oracle.stop(successor);
@@ -393,7 +371,7 @@ test('a machine that was removed, and replaced under a new name, revives no key 
     successor.start();
     await world.scheduler.pass(30_000);
     expect(await readable(world)).toEqual([]);
-    expect(old.status()).toMatchObject({ keys: KEYS.length, is_withholding: true });
+    await expectHandedOver(world, old);
     const { value: health } = await world.scheduler.settle(askHealth(run, successor));
-    expect(health).toMatchObject({ status: 'healthy', members: 3, withholding: ['C'] });
+    expect(health).toMatchObject({ status: 'healthy', members: 3 });
   }));
