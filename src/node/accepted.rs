@@ -7,14 +7,11 @@ use crate::base::id::{NodeId, PartitionId};
 use crate::data::view::View;
 use crate::node::Node;
 use crate::protocol::message::{Asks, Message, Outbox};
-use crate::protocol::profile::Rule;
 
 impl Node {
     /// Remembers an accepted offer, if its sender is the partition's only replica.
     pub(super) fn note_accepted(&mut self, partition: PartitionId, sender: NodeId) {
-        if self.config.follows(Rule::AwaitAcceptedPartitions)
-            && self.ring().homes(partition) == [sender]
-            && !self.moving.accepted_from.contains(&sender)
+        if self.ring().homes(partition) == [sender] && !self.moving.accepted_from.contains(&sender)
         {
             self.moving.accepted_from.push(sender);
         }

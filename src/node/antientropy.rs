@@ -159,7 +159,6 @@ impl Node {
             different.wanted.clear();
         }
         let payload = chunk_bytes(&different.records);
-        self.anti_entropy.entropy.records_sent += different.records.len() as u64;
         note_sent(from, &different.records, out);
         out.send(from, Message::Different { request, different: different.into() });
         if self.flow.is_on && payload > 0 && !self.flow.links.to(from).is_stalled() {

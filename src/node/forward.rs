@@ -93,8 +93,16 @@ impl Node {
     ) {
         let Some(sequence) = self.own_sequence(request) else { return };
         let Some(running) = self.requests.get_mut(sequence) else { return };
-        let Kind::Forward(forwarding) = &running.kind else { return };
+        let Kind::Forward(forwarding) = &mut running.kind else { return };
         if !forwarding.tried.contains(&from) {
+            return;
+        }
+        // A node that has just left has stored nothing, so the next one can take the put.
+        if let Reply::Failed(Failure { reason: FailureReason::NotAMember, .. }) = *reply {
+            if forwarding.tried.last() == Some(&from) {
+                forwarding.is_taken = false;
+                self.replace(now, sequence, Replica { node: from, stands_in_for: None }, out);
+            }
             return;
         }
         let (origin, deadline) = (running.origin, running.deadline);

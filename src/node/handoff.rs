@@ -76,8 +76,7 @@ impl Node {
     pub(super) fn handoff_round(&mut self, now: Instant) {
         self.handoff.refused.retain(|key, ()| self.hints.of_key(key).next().is_some());
         // A client may have merged the key, or room may have become free.
-        self.is_replanning |=
-            self.handoff.has_stray_hints && self.config.follows(Rule::RetryStrayHints);
+        self.is_replanning |= self.handoff.has_stray_hints;
         let is_never = is_planted(Fault::HintNeverHandedOver);
         if !self.config.hinted_handoff || self.hints.is_empty() || is_never {
             return;
@@ -88,10 +87,7 @@ impl Node {
         let HintedHandoff { deliveries, refused, .. } = &mut self.handoff;
         let may_retry = |node| self.flow.links.may_retry(now, node);
         let is_due = |node, key: &Key| may_retry(node) || !refused.contains_key(key);
-        match self.config.follows(Rule::RotateHintScan) {
-            false => deliveries.on_scan(&self.hints, |to| is_back(to) && may_retry(to), batch_max),
-            true => deliveries.on_rotating_scan(&self.hints, is_back, batch_max, &is_due),
-        }
+        deliveries.on_scan(&self.hints, is_back, batch_max, &is_due);
     }
 
     /// Sends hints that a scan has picked.
@@ -177,7 +173,7 @@ impl Node {
             let may_retry = self.flow.links.may_retry(now, target);
             let is_due = |_, key: &Key| may_retry || !refused.contains_key(key);
             deliveries.pick_more(&self.hints, target, batch_max, &is_due);
-        } else if !accepted && self.config.follows(Rule::SetAsideRefusedHints) {
+        } else if !accepted {
             self.handoff.refused.insert(key.clone(), ());
         }
         let Some(held) = self.hints.get(target, &key) else { return };

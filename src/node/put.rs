@@ -26,7 +26,6 @@ use crate::protocol::coordinator::tally::{Progress, Tally};
 use crate::protocol::message::{
     Durability, Failure, FailureReason, Message, Notice, Origin, Outbox, Put, Reply,
 };
-use crate::protocol::profile::Rule;
 
 /// Where a put came from, how often it has been forwarded, and when it times out.
 #[derive(Clone, Copy, Debug)]
@@ -177,7 +176,7 @@ impl Node {
         }
         if is_unanimous {
             self.requests.end(sequence);
-        } else if self.config.follows(Rule::FailHopelessPuts) {
+        } else {
             self.fail_if_short(now, sequence, out);
         }
     }

@@ -169,10 +169,7 @@ impl Node {
         let Some(running) = self.requests.get_mut(sequence) else { return };
         let Kind::Put(op) = &running.kind else { return };
         if !op.tally.is_refused_by_all() {
-            if self.config.follows(Rule::FailHopelessPuts) {
-                self.fail_if_short(now, sequence, out);
-            }
-            return;
+            return self.fail_if_short(now, sequence, out);
         }
         let failure = Failure { reason, needed: op.tally.need() as u32, reached: 0 };
         let asked = (running.origin, running.deadline);

@@ -134,11 +134,6 @@ impl<'n> NodeView<'n> {
         &self.node.anti_entropy.trees
     }
 
-    /// Hashes and records that it has sent for anti-entropy, since it started.
-    pub fn entropy_sent(&self) -> (u64, u64) {
-        (self.node.anti_entropy.entropy.hashes_sent, self.node.anti_entropy.entropy.records_sent)
-    }
-
     /// The highest own counter remembered for a key without a record.
     pub fn floor(&self, key: &Key) -> u64 {
         self.node.floors.get(key).copied().unwrap_or(self.node.identity.counter_floor)

@@ -51,9 +51,6 @@ pub struct AntiEntropy {
     /// Whether the other is out of room, and so is sent only tombstones.
     is_other_full: bool,
     next_sequence: u32,
-    /// Since the node started: hashes sent, records sent. For eyes only.
-    pub hashes_sent: u64,
-    pub records_sent: u64,
 }
 
 #[derive(Clone, Debug, Default)]
@@ -256,7 +253,6 @@ impl AntiEntropy {
         if chunk.is_empty() {
             return None;
         }
-        self.records_sent += chunk.len() as u64;
         self.asked = Asked::Records;
         Some(Step::Wanted(Rc::new(chunk)))
     }
@@ -280,7 +276,6 @@ impl AntiEntropy {
             }
             listed.push((point, record_hash(key, record)));
         }
-        self.hashes_sent += listed.len() as u64;
         let range = here.ring.range(partition);
         let keys = Rc::new(Keys { range, leaves, first, last, records: listed });
         self.asked = Asked::Keys(partition, keys.clone());
@@ -297,7 +292,6 @@ impl AntiEntropy {
                 hashes.push(BranchHash { branch, hash: here.hash(trees, branch) });
             }
         });
-        self.hashes_sent += hashes.len() as u64;
         self.asked = Asked::Hashes { hashes: hashes.clone(), are_roots };
         let ranges = here.ranges(&hashes);
         Some(Step::Compare(hashes, ranges))
@@ -580,7 +574,6 @@ mod tests {
                 sent.push(chunk.len());
                 asker.on_mended(B, number, answers[sent.len() - 1]);
             }
-            assert_eq!(asker.records_sent, sent.iter().sum::<usize>() as u64);
             sent
         };
         assert_eq!(chunks(2, 1_000_000, [true; 5]), [2, 2, 1]);

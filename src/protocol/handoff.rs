@@ -61,28 +61,10 @@ impl Handoff {
 
     /// Picks what to deliver: hints for nodes that are back, at most `batch_max` to each, none
     /// that is picked or on its way already.
-    pub fn on_scan(
-        &mut self,
-        hints: &HintStore,
-        is_back: impl Fn(NodeId) -> bool,
-        batch_max: usize,
-    ) {
-        self.forget_gone(hints);
-        for (target, records) in hints.targets().filter(|&(target, _)| is_back(target)) {
-            let picked = self.picked.iter().filter(|(other, _)| *other == target).count();
-            let on_its_way = self.under_way.iter().filter(|d| d.target == target).count();
-            let waiting = records.keys().filter(|key| !self.has(target, key));
-            let more: Vec<(NodeId, Key)> = waiting
-                .take(batch_max.saturating_sub(picked + on_its_way))
-                .map(|key| (target, key.clone()))
-                .collect();
-            self.picked.extend(more);
-        }
-    }
-
-    /// Like [`Handoff::on_scan`], but continues after the last hint that was picked, and then
-    /// wraps around. So hints that their target refuses do not hold up the others.
-    pub(crate) fn on_rotating_scan(
+    ///
+    /// The scan continues after the last hint that was picked, and then wraps around. So hints that
+    /// their target refuses do not hold up the others.
+    pub(crate) fn on_scan(
         &mut self,
         hints: &HintStore,
         is_back: impl Fn(NodeId) -> bool,
@@ -135,18 +117,6 @@ impl Handoff {
             }
         }
         true
-    }
-
-    /// The next of what was picked, to be sent now. What has gone since, or whose target is not
-    /// back any more, is left to another scan.
-    pub fn next(
-        &mut self,
-        hints: &HintStore,
-        is_back: impl Fn(NodeId) -> bool,
-        deadline: Instant,
-    ) -> Option<Delivery> {
-        let turn = |target, _: &Key| if is_back(target) { Turn::Send } else { Turn::Skip };
-        self.next_in_turn(hints, &turn, deadline)
     }
 
     /// Returns the first picked hint that `turn` lets go now.
@@ -260,14 +230,24 @@ mod tests {
         hints
     }
 
+    fn next(
+        handoff: &mut Handoff,
+        hints: &HintStore,
+        is_back: impl Fn(NodeId) -> bool,
+        deadline: Instant,
+    ) -> Option<Delivery> {
+        let turn = |target, _: &Key| if is_back(target) { Turn::Send } else { Turn::Skip };
+        handoff.next_in_turn(hints, &turn, deadline)
+    }
+
     fn scanned(
         handoff: &mut Handoff,
         hints: &HintStore,
         is_back: impl Fn(NodeId) -> bool,
         batch_max: usize,
     ) -> Vec<Delivery> {
-        handoff.on_scan(hints, &is_back, batch_max);
-        std::iter::from_fn(|| handoff.next(hints, &is_back, LATER)).collect()
+        handoff.on_scan(hints, &is_back, batch_max, &|_, _| true);
+        std::iter::from_fn(|| next(handoff, hints, &is_back, LATER)).collect()
     }
 
     #[test]
@@ -304,14 +284,14 @@ mod tests {
     #[test]
     fn what_is_picked_under_way_and_overdue_is_held_as_long_as_its_hint_is_there() {
         let (mut hints, mut handoff) = (hints(6), Handoff::default());
-        handoff.on_scan(&hints, |_| true, 2);
+        handoff.on_scan(&hints, |_| true, 2, &|_, _| true);
         assert_eq!(handoff.held(), 4, "picked");
-        let late = handoff.next(&hints, |_| true, Instant(50)).expect("four are picked");
-        handoff.next(&hints, |_| true, LATER).expect("four are picked");
+        let late = next(&mut handoff, &hints, |_| true, Instant(50)).expect("four are picked");
+        next(&mut handoff, &hints, |_| true, LATER).expect("four are picked");
         assert_eq!(handoff.on_deadline(Instant(50)), Some(late.target));
         assert_eq!(handoff.held(), 4, "two are picked, one is under way, one is overdue");
         hints.remove(late.target, &late.key);
-        handoff.on_scan(&hints, |_| false, 2);
+        handoff.on_scan(&hints, |_| false, 2, &|_, _| true);
         assert_eq!(handoff.held(), 3, "the hint went another way");
     }
 
@@ -320,10 +300,10 @@ mod tests {
         let (hints, mut handoff) = (hints(4), Handoff::default());
         assert!(handoff.is_quiet() && !handoff.has_picked());
         assert_eq!(handoff.next_deadline(), None);
-        handoff.on_scan(&hints, |_| true, 1);
+        handoff.on_scan(&hints, |_| true, 1, &|_, _| true);
         assert!(handoff.is_quiet() && handoff.has_picked());
-        let first = handoff.next(&hints, |_| true, Instant(50)).expect("two are picked");
-        let second = handoff.next(&hints, |_| true, LATER).expect("two are picked");
+        let first = next(&mut handoff, &hints, |_| true, Instant(50)).expect("two are picked");
+        let second = next(&mut handoff, &hints, |_| true, LATER).expect("two are picked");
         assert!(!handoff.is_quiet() && !handoff.has_picked());
         assert_eq!(handoff.next_deadline(), Some(Instant(50)));
         assert_eq!(handoff.deadline_of(first.target, first.sequence), Some(Instant(50)));
@@ -338,8 +318,8 @@ mod tests {
         let (hints, mut handoff) = (hints(6), Handoff::default());
         let sent = scanned(&mut handoff, &hints, |_| true, 64);
         sent.iter().for_each(|_| assert!(handoff.on_deadline(LATER).is_some()));
-        handoff.on_scan(&hints, |_| true, 64);
-        let anew = handoff.next(&hints, |_| true, LATER).expect("all are picked anew");
+        handoff.on_scan(&hints, |_| true, 64, &|_, _| true);
+        let anew = next(&mut handoff, &hints, |_| true, LATER).expect("all are picked anew");
         let still = |old: &&Delivery| handoff.deadline_of(old.target, old.sequence).is_some();
         let late: Vec<&Delivery> = sent.iter().filter(still).collect();
         assert_eq!(late.len(), 5, "of the same node and of others");
@@ -352,12 +332,12 @@ mod tests {
         let (siblings, key) = (Siblings::record(version), Key::new(b"cart"));
         let (mut hints, mut handoff) = (HintStore::default(), Handoff::default());
         (0..2).for_each(|node| drop(hints.merge(NodeId(node), &key, &siblings)));
-        handoff.on_scan(&hints, |node| node == NodeId(0), 64);
-        handoff.on_scan(&hints, |_| true, 64);
+        handoff.on_scan(&hints, |node| node == NodeId(0), 64, &|_, _| true);
+        handoff.on_scan(&hints, |_| true, 64, &|_, _| true);
         let picked: Vec<NodeId> = handoff.picked.iter().map(|&(target, _)| target).collect();
         assert_eq!(picked, [NodeId(0), NodeId(1)], "one picked does not stand for the other");
-        handoff.next(&hints, |_| true, LATER).expect("two are picked");
-        handoff.next(&hints, |_| true, LATER).expect("two are picked");
+        next(&mut handoff, &hints, |_| true, LATER).expect("two are picked");
+        next(&mut handoff, &hints, |_| true, LATER).expect("two are picked");
         handoff.on_answer(NodeId(1), 1).expect("it was sent");
         assert_eq!(scanned(&mut handoff, &hints, |_| true, 64).len(), 1, "nor one under way");
     }
@@ -365,14 +345,14 @@ mod tests {
     #[test]
     fn what_is_picked_waits_until_it_is_asked_for_and_is_not_picked_twice() {
         let (mut hints, mut handoff) = (hints(6), Handoff::default());
-        handoff.on_scan(&hints, |_| true, 2);
-        handoff.on_scan(&hints, |_| true, 2);
-        let first = handoff.next(&hints, |_| true, LATER).expect("four are picked");
+        handoff.on_scan(&hints, |_| true, 2, &|_, _| true);
+        handoff.on_scan(&hints, |_| true, 2, &|_, _| true);
+        let first = next(&mut handoff, &hints, |_| true, LATER).expect("four are picked");
         assert!(!handoff.is_quiet());
         hints.remove(first.target, &handoff.picked[0].1.clone());
-        assert!(handoff.next(&hints, |node| node == first.target, LATER).is_none());
+        assert!(next(&mut handoff, &hints, |node| node == first.target, LATER).is_none());
         assert!(handoff.picked.is_empty(), "one is gone, two are for a node that is down again");
-        handoff.on_scan(&hints, |_| true, 2);
+        handoff.on_scan(&hints, |_| true, 2, &|_, _| true);
         assert_eq!(handoff.picked.len(), 1 + 2, "one is on its way");
     }
 }

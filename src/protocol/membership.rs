@@ -366,11 +366,6 @@ pub fn with_address(view: &View, node: NodeId, address: Rc<str>) -> Result<View,
     View::of(entries)
 }
 
-/// The view after tokens whose owner is no member have found one.
-pub fn with_orphans_adopted(view: &View, by: NodeId) -> Result<View, BadView> {
-    Planner::BY_TOKENS.repaired(view, by)
-}
-
 fn with_moves(view: View, moves: &[Move]) -> Result<View, BadView> {
     if moves.is_empty() {
         return Ok(view);

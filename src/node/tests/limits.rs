@@ -330,10 +330,8 @@ fn a_put_that_one_home_took_is_not_said_to_have_had_no_effect() {
     let refused = Some(FailureReason::TooManySiblings);
     bench.receive(A, Message::Stored { request, refused: None });
     bench.receive(B, Message::Stored { request, refused });
-    bench.receive(C, Message::Stored { request, refused });
     assert!(bench.out.replies.is_empty());
-    bench.now = Instant::ZERO + Span::from_ms(1_000);
-    bench.input(Input::Wakeup);
+    bench.receive(C, Message::Stored { request, refused });
     assert_eq!(failure(&bench.out.replies), Some(FailureReason::Timeout));
 }
 

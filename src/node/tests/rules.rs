@@ -1,4 +1,5 @@
 //! Each rule of the production profile has an effect, which ends when it alone is switched off.
+//! Safeguards on which the paper is silent hold in both profiles.
 
 use super::*;
 use crate::data::view::Token;
@@ -11,8 +12,7 @@ const E: NodeId = NodeId(4);
 macro_rules! effects {
     ($($rule:ident: fn $name:ident() $effect:block)+) => {
         const _: fn(Rule) = |rule| match rule {
-            // These need a whole ring, so `sim::world::tests` checks them.
-            Rule::RefillEmptyDisk | Rule::AwaitAcceptedPartitions $(| Rule::$rule)+ => {}
+            $(Rule::$rule)|+ => {}
         };
         $(#[test]
         fn $name() {
@@ -25,8 +25,23 @@ macro_rules! effects {
     };
 }
 
+/// Makes a test of each function, which must return true in both profiles.
+macro_rules! in_both_profiles {
+    ($(fn $name:ident($profile:ident) $holds:block)+) => {
+        $(#[test]
+        fn $name() {
+            assert_eq!([Profile::Paper, Profile::Production].map(|$profile| $holds), [true; 2]);
+        })+
+    };
+}
+
 fn production(id: NodeId, change: fn(&mut Config)) -> Bench {
-    let mut config = Config { anti_entropy: false, ..Profile::Production.config() };
+    node(Profile::Production, id, change)
+}
+
+fn node(profile: Profile, id: NodeId, change: fn(&mut Config)) -> Bench {
+    let versioning = Versioning::Dotted;
+    let mut config = Config { anti_entropy: false, versioning, ..profile.config() };
     change(&mut config);
     Bench::with(id, config)
 }
@@ -37,8 +52,8 @@ fn version(writer: u32) -> Record {
 }
 
 /// Returns D with two hints for C, which it sends one at a time.
-fn with_hints() -> Bench {
-    let mut bench = production(D, |config| config.limits.handoff_batch_max = 1);
+fn with_hints(profile: Profile) -> Bench {
+    let mut bench = node(profile, D, |config| config.limits.handoff_batch_max = 1);
     for key in (0u8..).map(|byte| Key::new(&[byte])) {
         let ring = bench.node.ring();
         if ring.homes(ring.partition_of(key.position())) == [A, B, C] {
@@ -76,8 +91,8 @@ fn accepts_offer(bench: &mut Bench) -> bool {
 }
 
 /// Returns a node whose clients have waited so long that it throttles its background work.
-fn throttled() -> Bench {
-    let mut bench = production(A, |_| {});
+fn throttled(profile: Profile) -> Bench {
+    let mut bench = node(profile, A, |_| {});
     for ms in 0..=1_000 {
         bench.now = Instant::ZERO + Span::from_ms(ms);
         bench.node.admission.on_answer(bench.now, Span::from_ms(900));
@@ -116,16 +131,6 @@ effects! {
         bench.out.replies.is_empty()
     }
 
-    FailHopelessPuts: fn a_put_fails_when_the_last_replica_has_refused_it() {
-        let mut bench = production(A, |_| {});
-        bench.put(1, &key_at(A));
-        for (from, _, request) in bench.stores() {
-            let refused = Some(FailureReason::TooManySiblings);
-            bench.receive(from, Message::Stored { request, refused });
-        }
-        failure(&bench.out.replies) == Some(FailureReason::Timeout)
-    }
-
     GreetMembers: fn a_node_greets_the_members_until_they_respond() {
         let mut bench = production(A, |_| {});
         bench.receive(B, Message::Repaired { request: RequestId::default() });
@@ -134,38 +139,10 @@ effects! {
         probes.map(|&(to, _)| to).eq([C, D, E])
     }
 
-    RotateHintScan: fn a_refused_hint_does_not_starve_the_next() {
-        let mut bench = with_hints();
-        answer_handoff(&mut bench, false) != answer_handoff(&mut bench, false)
-    }
-
     DrainHints: fn the_next_hint_follows_an_accepted_one_at_once() {
-        let mut bench = with_hints();
+        let mut bench = with_hints(Profile::Production);
         answer_handoff(&mut bench, true);
         handoffs(&bench.out.sends).len() == 1
-    }
-
-    SetAsideRefusedHints: fn refused_hints_block_no_transfer() {
-        let mut bench = with_hints();
-        (0..2).for_each(|_| _ = answer_handoff(&mut bench, false));
-        accepts_offer(&mut bench)
-    }
-
-    RetryStrayHints: fn a_stray_hint_is_stored_once_its_key_has_room() {
-        let (mut bench, key) = (production(A, |_| {}), key_at(A));
-        bench.node.set_limits(1, 9, 9);
-        assert!(bench.node.store_own(&key, &version(1), &mut bench.out));
-        assert!(bench.node.store_hint(D, &key, &version(2), &mut bench.out));
-        bench.input(Input::Wakeup);
-        bench.node.set_limits(2, 9, 9);
-        bench.pass(1_000);
-        bench.node.hints.get(D, &key).is_none()
-    }
-
-    IgnoreUndeliverableHints: fn without_handoff_hints_block_no_transfer() {
-        let mut bench = production(D, |config| config.hinted_handoff = false);
-        assert!(bench.node.store_hint(C, &key_at(A), &version(1), &mut bench.out));
-        accepts_offer(&mut bench)
     }
 
     NeverStartPartitionsEmpty: fn the_last_node_does_not_take_over_what_only_dead_ones_have() {
@@ -174,41 +151,6 @@ effects! {
         [A, B, C, E].into_iter().for_each(|node| bench.input(Input::Admin(Admin::Leave { node })));
         bench.pass(12_000);
         !bench.node.is_home_of(&key_at(A))
-    }
-
-    RefillBeforeTransfer: fn a_refilling_node_offers_no_partition() {
-        let mut bench = production(A, |_| {});
-        bench.node.begin_refill(&mut bench.out);
-        bench.input(Input::Admin(Admin::Leave { node: A }));
-        !bench.out.sends.iter().any(|(_, message)| matches!(message, Message::Offer { .. }))
-    }
-
-    TransferAroundRefusedKeys: fn a_receiver_names_the_keys_that_it_cannot_merge() {
-        let (mut bench, key) = (production(D, |_| {}), key_at(A));
-        assert!(accepts_offer(&mut bench));
-        bench.node.set_limits(1, 9, 9);
-        let range = bench.node.ring().range(bench.node.ring().partition_of(key.position()));
-        for writer in [1, 2] {
-            let records = Rc::new(vec![(key.clone(), version(writer))]);
-            bench.receive(B, Message::Transfer { request: RequestId::default(), range, records });
-        }
-        bench.node.take_partial_chunk().is_some_and(|chunk| chunk.refused == [key])
-    }
-
-    KeepZonesWhileMoving: fn a_replica_passes_to_a_node_of_its_own_zone() {
-        let mut bench = production(B, |_| {});
-        let mut entries = bench.node.view().membership().entries().clone();
-        for member in &mut entries.members {
-            member.zone = if [B, E].contains(&member.node) { "East" } else { "West" }.into();
-        }
-        // The first partition moves from A, B and C to A, D and E.
-        entries.tokens = [A, D, E, B, C].map(|owner| Token { version: 2, owner }).into();
-        let view = View::of(entries).unwrap().into();
-        bench.receive(C, Message::View { view, asks: Asks::Nothing });
-        let duty = bench.node.moving.duties[0].clone();
-        bench.node.abandon(bench.now, &[(duty.partition, B)], &mut bench.out);
-        assert!(bench.node.ring().is_home(duty.partition, duty.receivers[0]));
-        duty.receivers == [E]
     }
 
     BalanceReplicas: fn an_uneven_ring_is_balanced() {
@@ -224,17 +166,93 @@ effects! {
     }
 
     ControlFlow: fn a_timeout_alone_resends_no_hint() {
-        handoffs(&with_hints().pass(2_500)).len() == 1
+        handoffs(&with_hints(Profile::Production).pass(2_500)).len() == 1
+    }
+}
+
+in_both_profiles! {
+    fn a_put_fails_when_the_last_replica_has_refused_it(profile) {
+        let mut bench = node(profile, A, |_| {});
+        bench.put(1, &key_at(A));
+        for (from, _, request) in bench.stores() {
+            let refused = Some(FailureReason::TooManySiblings);
+            bench.receive(from, Message::Stored { request, refused });
+        }
+        failure(&bench.out.replies) == Some(FailureReason::Timeout)
     }
 
-    UnthrottleWhenIdle: fn an_idle_node_stops_throttling() {
-        let mut bench = throttled();
+    fn a_refused_hint_does_not_starve_the_next(profile) {
+        let mut bench = with_hints(profile);
+        answer_handoff(&mut bench, false) != answer_handoff(&mut bench, false)
+    }
+
+    fn refused_hints_block_no_transfer(profile) {
+        let mut bench = with_hints(profile);
+        (0..2).for_each(|_| _ = answer_handoff(&mut bench, false));
+        accepts_offer(&mut bench)
+    }
+
+    fn a_stray_hint_is_stored_once_its_key_has_room(profile) {
+        let (mut bench, key) = (node(profile, A, |_| {}), key_at(A));
+        bench.node.set_limits(1, 9, 9);
+        assert!(bench.node.store_own(&key, &version(1), &mut bench.out));
+        assert!(bench.node.store_hint(D, &key, &version(2), &mut bench.out));
+        bench.input(Input::Wakeup);
+        bench.node.set_limits(2, 9, 9);
+        bench.pass(1_000);
+        bench.node.hints.get(D, &key).is_none()
+    }
+
+    fn without_handoff_hints_block_no_transfer(profile) {
+        let mut bench = node(profile, D, |config| config.hinted_handoff = false);
+        assert!(bench.node.store_hint(C, &key_at(A), &version(1), &mut bench.out));
+        accepts_offer(&mut bench)
+    }
+
+    fn a_refilling_node_offers_no_partition(profile) {
+        let mut bench = node(profile, A, |_| {});
+        bench.node.begin_refill(&mut bench.out);
+        bench.input(Input::Admin(Admin::Leave { node: A }));
+        !bench.out.sends.iter().any(|(_, message)| matches!(message, Message::Offer { .. }))
+    }
+
+    fn a_receiver_names_the_keys_that_it_cannot_merge(profile) {
+        let (mut bench, key) = (node(profile, D, |_| {}), key_at(A));
+        assert!(accepts_offer(&mut bench));
+        bench.node.set_limits(1, 9, 9);
+        let range = bench.node.ring().range(bench.node.ring().partition_of(key.position()));
+        for writer in [1, 2] {
+            let records = Rc::new(vec![(key.clone(), version(writer))]);
+            bench.receive(B, Message::Transfer { request: RequestId::default(), range, records });
+        }
+        bench.node.take_partial_chunk().is_some_and(|chunk| chunk.refused == [key])
+    }
+
+    fn a_replica_passes_to_a_node_of_its_own_zone(profile) {
+        let mut bench = node(profile, B, |_| {});
+        let mut entries = bench.node.view().membership().entries().clone();
+        for member in &mut entries.members {
+            member.zone = if [B, E].contains(&member.node) { "East" } else { "West" }.into();
+        }
+        // The first partition moves from A, B and C to A, D and E.
+        entries.tokens = [A, D, E, B, C].map(|owner| Token { version: 2, owner }).into();
+        let view = View::of(entries).unwrap().into();
+        bench.receive(C, Message::View { view, asks: Asks::Nothing });
+        let duty = bench.node.moving.duties[0].clone();
+        bench.node.abandon(bench.now, &[(duty.partition, B)], &mut bench.out);
+        assert!(bench.node.ring().is_home(duty.partition, duty.receivers[0]));
+        duty.receivers == [E]
+    }
+
+    fn an_idle_node_stops_throttling(profile) {
+        let mut bench = throttled(profile);
         bench.pass(2_000);
         bench.node.admission.is_open()
     }
 
-    UnthrottleSaturatedLinks: fn a_saturated_link_ends_the_throttling() {
-        let mut bench = throttled();
+    fn a_saturated_link_ends_the_throttling(profile) {
+        let mut bench = throttled(profile);
+        bench.node.flow.is_on = true;
         bench.node.on_step_sent(bench.now, B, StepId { kind: Kind::Handoff, sequence: 7 }, 1 << 16);
         bench.now += Span::from_ms(500);
         bench.receive(B, Message::HandedOver { request: bench.node.request_id(7), accepted: true });

@@ -1,4 +1,4 @@
-//! What the simulator itself does for nodes of the production profile.
+//! What the simulator itself does for the nodes of each profile.
 
 use serde_json::{Value, json};
 
@@ -6,13 +6,16 @@ use crate::api::health::HealthStatus;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::protocol::config::Profile;
-use crate::protocol::profile::{Rule, SWITCHED_OFF};
 use crate::sim::machine::MachineState;
 use crate::sim::scenario::Scenario;
 use crate::sim::world::World;
 
+const PROFILES: [&str; 2] = ["paper", "production"];
+
 fn world(mut config: Value, script: Value, ms: f64) -> World {
-    config["profile"] = "production".into();
+    if config.get("profile").is_none() {
+        config["profile"] = "production".into();
+    }
     let json = json!({ "version": 1, "config": config, "script": script, "until_ms": 60_000 });
     let mut world = World::from_scenario(&Scenario::from_json(&json.to_string()).unwrap());
     world.run_to(Instant::from_ms_f64(ms), u64::MAX);
@@ -32,10 +35,9 @@ fn a_member_refills_from_the_moment_that_it_starts_on_an_empty_disk() {
         { "at_ms": 100, "crash": { "node": "A", "disk": "lose" } },
         { "at_ms": 200, "restart": { "node": "A" } },
     ]);
-    for rule in [Some(Rule::RefillEmptyDisk), None] {
-        SWITCHED_OFF.set(rule);
-        let world = world(json!({}), script.clone(), 200.0);
-        assert_eq!(world.view(NodeId(0)).unwrap().is_refilling(), rule.is_none());
+    for profile in PROFILES {
+        let config = json!({ "profile": profile, "safe_recovery": true });
+        assert!(world(config, script.clone(), 200.0).view(NodeId(0)).unwrap().is_refilling());
     }
 }
 
@@ -66,28 +68,64 @@ fn a_removal_that_waits_for_a_dead_node_degrades_the_ring() {
 fn a_transfer_goes_around_a_key_that_its_receiver_refuses() {
     let put = json!({ "at_ms": 100, "put": { "key_for": ["A"], "value": "v", "via": "A" } });
     let script = json!([put, put, { "at_ms": 1_000, "leave": { "node": "A" } }]);
-    let mut world = world(json!({ "nodes": 2, "n": 1 }), script, 500.0);
-    world.machines[1].node.as_mut().unwrap().set_limits(1, 9, 9);
-    world.run_to_end();
-    assert!(!world.ring().is_moving());
-    assert_eq!(world.replicas(NodeId(0)).len(), 1, "the sender keeps the refused key");
+    for profile in PROFILES {
+        let config = json!({ "profile": profile, "versioning": "dotted", "nodes": 2, "n": 1 });
+        let mut world = world(config, script.clone(), 500.0);
+        world.machines[1].node.as_mut().unwrap().set_limits(1, 9, 9);
+        world.run_to_end();
+        assert!(!world.ring().is_moving());
+        assert_eq!(world.replicas(NodeId(0)).len(), 1, "the sender keeps the refused key");
+    }
 }
 
 #[test]
 fn a_leaving_node_strands_no_partition_that_it_has_accepted() {
     // The network partition begins at every moment of A's transfers to B.
-    let finishes = |cut_ms: u32| {
+    let finishes = |profile: &str, cut_ms: u32| {
         let script = json!([
             { "at_ms": 100, "leave": { "node": "A" } },
             { "at_ms": cut_ms, "cut": { "from": ["A"], "to": ["B", "C"], "one_way": true } },
             { "at_ms": 1_000, "leave": { "node": "B" } },
             { "at_ms": 20_000, "heal": {} },
         ]);
-        let world = world(json!({ "nodes": 3, "n": 1 }), script, 60e3);
+        let world = world(json!({ "profile": profile, "nodes": 3, "n": 1 }), script, 60e3);
         !world.ring().is_moving() && world.machine_state(NodeId(1)) == MachineState::Left
     };
-    for rule in [Some(Rule::AwaitAcceptedPartitions), None] {
-        SWITCHED_OFF.set(rule);
-        assert_eq!((100..400).step_by(3).all(finishes), rule.is_none(), "without {rule:?}");
+    for profile in PROFILES {
+        assert!((100..400).step_by(3).all(|cut_ms| finishes(profile, cut_ms)), "{profile}");
     }
+}
+
+/// Returns nine nodes, three in each of three zones.
+fn zoned_nodes() -> Value {
+    let node = |(name, at): (char, usize)| json!({ "name": name, "zone": format!("z{}", at % 3) });
+    ('A'..='I').zip(0..).map(node).collect()
+}
+
+#[test]
+fn a_stalled_join_keeps_every_partition_in_all_zones() {
+    for (profile, paused) in PROFILES.into_iter().flat_map(|it| [(it, "J"), (it, "K")]) {
+        let script = json!([
+            { "at_ms": 100, "join": { "name": "J", "zone": "z0", "via": "A" } },
+            { "at_ms": 100, "join": { "name": "K", "zone": "z1", "via": "A" } },
+            { "at_ms": 100, "pause": { "node": paused } },
+        ]);
+        let world = world(json!({ "profile": profile, "nodes": zoned_nodes() }), script, 20e3);
+        let ring = world.ring();
+        assert!(ring.is_moving());
+        for partition in ring.partitions() {
+            let zones = ring.homes(partition).iter().map(|&node| ring.zone_of(node));
+            let zones: std::collections::BTreeSet<_> = zones.collect();
+            assert_eq!(zones.len(), 3, "{profile}, {paused} is paused: {partition:?}");
+        }
+    }
+}
+
+#[test]
+fn in_the_papers_profile_a_zoned_partition_without_replicas_starts_again_empty() {
+    let script = json!([
+        { "at_ms": 100, "crash": { "node": "B" } }, { "at_ms": 200, "leave": { "node": "B" } },
+    ]);
+    let config = json!({ "profile": "paper", "nodes": zoned_nodes(), "n": 1 });
+    assert!(!world(config, script, 40e3).ring().is_moving());
 }

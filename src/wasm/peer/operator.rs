@@ -129,13 +129,6 @@ impl Peer {
         }))
     }
 
-    /// Like `nextRemovalResult`, for released programs: why it was refused, or an empty text.
-    #[wasm_bindgen(js_name = nextRemoval)]
-    pub fn next_removal(&mut self) -> Option<String> {
-        let refusal = self.host.next_removal(clock::now())?.1.err();
-        Some(refusal.map_or(String::new(), |error| PeerView::new(&self.host).removal_error(error)))
-    }
-
     /// Returns the result of a scan that has finished.
     #[wasm_bindgen(js_name = nextPage, unchecked_return_type = "ScanPage | null")]
     pub fn next_page(&mut self) -> Result<JsValue, JsError> {

@@ -25,7 +25,7 @@ impl Peer {
     /// Names the members of the ring as they were before this node lost its disk, and their zones
     /// in the same order. If none of them knows the ring any more, the node founds it again.
     #[wasm_bindgen(js_name = setFormerMembers)]
-    pub fn set_former_members_in_zones(&mut self, names: Vec<String>, zones: Option<Vec<String>>) {
+    pub fn set_former_members(&mut self, names: Vec<String>, zones: Option<Vec<String>>) {
         self.host.set_former_members(paired(names, zones.unwrap_or_default()));
     }
 
@@ -75,13 +75,6 @@ impl Peer {
     #[wasm_bindgen(js_name = takeUnzonedLinks)]
     pub fn take_unzoned_links(&mut self) -> Vec<u32> {
         self.host.take_unzoned_links().into_iter().map(|node| node.0).collect()
-    }
-}
-
-impl Peer {
-    /// [`Peer::set_former_members_in_zones`] for a ring without zones.
-    pub fn set_former_members(&mut self, names: Vec<String>) {
-        self.set_former_members_in_zones(names, None);
     }
 }
 

@@ -55,11 +55,6 @@ impl World {
         let has_work = is_lacking || is_leaving || has_hints || ring.is_moving();
         if !has_work {
             outstanding.refused.clear();
-        } else if !config.hinted_handoff
-            && outstanding.need_handoff == 0
-            && !config.follows(Rule::IgnoreUndeliverableHints)
-        {
-            outstanding.need_handoff = self.blocking_hints() as u32;
         }
         let is_stuck = is_offline || self.is_removal_stuck();
         let status = if is_stuck { HealthStatus::Degraded } else { outstanding.status(has_work) };
@@ -81,27 +76,6 @@ impl World {
         self.setup.config.follows(Rule::NeverStartPartitionsEmpty)
             && ring.is_moving()
             && ring.partitions().any(is_stranded)
-    }
-
-    /// Counts the hints that hold up a transfer. The paper's node accepts no partition from a node
-    /// that gives it up while it stores a hint in that partition.
-    fn blocking_hints(&self) -> usize {
-        let ring = self.ring();
-        let gives_up = |node, partition, to| {
-            let stores =
-                self.view(node).is_some_and(|it| it.store().partition(partition).is_some());
-            let is_replaced = ring.is_home(partition, node) && !ring.is_home(partition, to);
-            self.machine(node).is_up()
-                && !ring.targets(partition).contains(&node)
-                && (is_replaced || stores && !ring.is_home(partition, node))
-        };
-        let blocking = |holder| {
-            let keys = self.hint_store(holder).targets().flat_map(|(_, hints)| hints.keys());
-            let partitions = keys.map(|key| ring.partition_of(key.position()));
-            let awaited = partitions.filter(|&it| ring.targets(it).contains(&holder));
-            awaited.filter(|&it| self.participants().any(|node| gives_up(node, it, holder))).count()
-        };
-        self.participants().map(blocking).sum()
     }
 
     fn assess_node(&self, node: NodeId, outstanding: &mut Outstanding) {
