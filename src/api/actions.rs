@@ -104,7 +104,8 @@ api! {
         pub request_timeout_ms: f64,
         pub replica_timeout_ms: f64,
         pub suspect_after_ms: f64,
-        pub reap_after_ms: f64,
+        /// Null if tombstones are kept for good.
+        pub reap_after_ms: Option<f64>,
         pub suspect_phi: Option<f64>,
         pub write_buffer: usize,
         pub write_buffer_flush_ms: f64,

@@ -14,8 +14,10 @@ api! {
         pub problem: Option<String>,
         pub n: u32,
         pub members: u32,
-        /// Deleted keys count until their tombstones are garbage-collected.
+        /// The keys that have a value.
         pub keys: KeyCounts,
+        /// The keys that have only tombstones.
+        pub deleted_keys: u32,
         /// The hinted replicas that were there when the check began, and when it ended.
         pub hints: u32,
         /// The partitions without a replica that responded. Their keys are not counted.
@@ -32,8 +34,6 @@ api! {
         pub survives_zone_loss: Option<bool>,
         /// Null without zones.
         pub zone_loss: Option<ZoneLoss>,
-        /// The removed nodes whose data could bring deleted keys back. The check ignores that data.
-        pub withholding: Vec<String>,
     }
 
     pub struct NodeCheck {
@@ -43,6 +43,7 @@ api! {
         /// Why the node is not `up`.
         pub problem: Option<String>,
         pub keys: u32,
+        pub deleted_keys: u32,
         /// The keys of which it is a replica, and lacks a version.
         pub lacks: u32,
         /// The hinted replicas that it stores for others.

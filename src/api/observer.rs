@@ -13,6 +13,7 @@ api! {
         pub membership: Membership,
         pub is_refilling: bool,
         pub keys: usize,
+        pub deleted_keys: usize,
         pub hints: usize,
         /// Client requests since the node started.
         pub requests: u64,
@@ -65,8 +66,6 @@ api! {
         pub zones: Vec<ZoneStatus>,
         /// Why the ring refuses or ignores the zone that this node was started with.
         pub zone_error: Option<String>,
-        /// Whether this removed node keeps its data, which could bring deleted keys back.
-        pub is_withholding: bool,
     }
 
     /// A node that cannot connect to this one, because its settings or its release differ.
@@ -103,6 +102,8 @@ api! {
         pub cause: FullCause,
         /// The storage limit, if that is the cause.
         pub limit_mib: Option<u32>,
+        /// Whether deleting its keys would free at least half of what it stores.
+        pub deleting_helps: bool,
     }
 
     /// Why a node is full. Releases up to 0.7.0 do not say.

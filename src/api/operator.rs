@@ -18,8 +18,10 @@ api! {
         /// The reporting node. The remaining fields describe it.
         pub node: String,
         pub membership: Membership,
-        /// Stored keys, tombstones included.
+        /// The stored keys that have a value.
         pub keys: usize,
+        /// The stored keys that have only tombstones.
+        pub deleted_keys: usize,
         pub hints: usize,
         pub is_refilling: bool,
         /// The smallest number of nodes that a request for any key can count on.

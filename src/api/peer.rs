@@ -109,6 +109,8 @@ api! {
         TooLarge,
         #[serde(rename = "not a member")]
         NotAMember,
+        #[serde(rename = "no primary")]
+        NoPrimary,
         Timeout,
     }
 

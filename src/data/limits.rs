@@ -11,6 +11,8 @@ pub const VALUE_BYTES_MAX: usize = 1_048_576;
 pub const SIBLINGS_MAX: usize = 256;
 /// The most entries of a vector clock.
 pub const CLOCK_ENTRIES_MAX: usize = 256;
+/// The most entries of the history that a dotted record keeps beside its versions.
+pub const HISTORY_ENTRIES_MAX: usize = 3_072;
 /// The largest N, and so the largest R and W.
 pub const REPLICAS_MAX: usize = 16;
 /// The largest frame or packet: a value with its key, clocks and metadata, and some room.

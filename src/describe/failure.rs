@@ -25,6 +25,10 @@ pub fn of_failure(failure: &Failure, config: &Config) -> String {
             format!("a quorum of {needed} is out of range; use 1 to {}", config.n)
         }
         FailureReason::NotAMember => "the node is not a member of the ring".into(),
+        FailureReason::NoPrimary => {
+            "no primary replica could be asked, so the node cannot tell whether the key exists"
+                .into()
+        }
         FailureReason::TooLarge => "the key or the value is too large".into(),
         FailureReason::TooManySiblings => {
             "the key has too many concurrent versions; read it, then write with the context that \

@@ -6,6 +6,7 @@
 //! | versioning | `vector-clock` to `dotted`: a plain vector clock is a valid dotted one |
 //! | N, partitioning | none: they decide where the data is |
 
+use crate::base::id::NodeId;
 use crate::data::version::Record;
 use crate::data::version::Versioning::{self, Dotted, LastWriteWins, RecordClock, VectorClock};
 use crate::host::journal;
@@ -41,6 +42,19 @@ pub(super) fn apply(start: &Start, stored: Stored, journal: &[u8]) -> Result<Sto
             Err(BadStart::Versioning { found, kept })
         }
         _ => converted(&stored, found),
+    }
+}
+
+/// Turns the graves that releases up to 0.13.0 stored back into tombstones, on the keys' replicas.
+/// Every member stored every grave, so the others drop theirs.
+pub(super) fn restore_tombstones(stored: &mut Stored, own: NodeId) {
+    let ring = stored.view.as_ref().map(|view| view.ring());
+    for (key, tombstone) in std::mem::take(&mut stored.graves).iter() {
+        if ring.is_none_or(|ring| ring.concerns(ring.partition_of(key.position()), own)) {
+            let mut record = stored.records.get(key).unwrap_or(tombstone).clone();
+            record.join(tombstone);
+            stored.records.insert(key.clone(), record);
+        }
     }
 }
 

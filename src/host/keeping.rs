@@ -19,6 +19,8 @@ pub struct Keeping {
     journal: usize,
     /// Of `held`, what the floors take.
     floors: usize,
+    /// Of `held`, what deleting every key would free.
+    freeable: usize,
     /// The journal is damaged, or holds what was dropped: it must be written anew.
     is_stale: bool,
     writer: Writer,
@@ -38,9 +40,20 @@ impl Keeping {
     pub fn new(stored: Stored, format: Format, journal: usize, is_stale: bool) -> Keeping {
         let held = stored.writes().map(|write| bytes_of(&write)).sum();
         let floors = stored.floors.keys().map(floor_bytes).sum();
+        let freeable = stored.writes().map(|write| freeable_bytes(&write)).sum();
         let writer = Writer { format, at: journal.max(format.header_bytes()) };
         let repeat_at = Some(writer.at + COPY_DISTANCE);
-        Keeping { stored, modes: None, held, journal, floors, is_stale, writer, repeat_at }
+        Keeping {
+            stored,
+            modes: None,
+            held,
+            journal,
+            floors,
+            freeable,
+            is_stale,
+            writer,
+            repeat_at,
+        }
     }
 
     /// Applies a write, and adds its record to the bytes for the next append.
@@ -50,7 +63,10 @@ impl Keeping {
         if matches!(write, Write::View(_) | Write::Replication(_)) {
             self.repeat_at = Some(self.writer.at + COPY_DISTANCE);
         }
-        let replaced = self.replaced_by(&write).map_or(0, |old| bytes_of(&old));
+        let old = self.replaced_by(&write);
+        self.freeable =
+            self.freeable + freeable_bytes(&write) - old.as_ref().map_or(0, freeable_bytes);
+        let replaced = old.as_ref().map_or(0, bytes_of);
         self.held = self.held + bytes_of(&write) - replaced;
         if let Write::Floor { key, .. } = &write {
             self.floors += floor_bytes(key) - replaced;
@@ -131,6 +147,11 @@ impl Keeping {
         self.held
     }
 
+    /// Returns whether deleting every key would free at least half of what is stored.
+    pub fn is_half_freeable(&self) -> bool {
+        self.freeable >= self.held / 2
+    }
+
     pub fn is_due_anew(&self) -> bool {
         self.is_stale || self.journal > 2 * self.held + GROWTH_BYTES
     }
@@ -177,6 +198,14 @@ impl Keeping {
 
 fn floor_bytes(key: &Key) -> usize {
     ENTRY_BYTES + key.bytes().len()
+}
+
+/// Returns what a delete of the record would free. Its tombstone keeps the key and the clock, to
+/// which the deleting node may add an entry.
+fn freeable_bytes(write: &Write) -> usize {
+    let Write::Record { siblings, .. } = write else { return 0 };
+    let contents: usize = siblings.versions().iter().map(|version| version.content.bytes()).sum();
+    contents.saturating_sub(ENTRY_BYTES)
 }
 
 /// About what a write takes in a journal for as long as it stands; never less.

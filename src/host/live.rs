@@ -41,7 +41,7 @@ use crate::host::scan::Scans;
 use crate::host::start::{BadStart, Founding, Start, check_zone};
 use crate::host::trace::Trace;
 use crate::node::{Node, NodeView, PartialChunk};
-use crate::protocol::config::{Config, Profile};
+use crate::protocol::config::Config;
 use crate::protocol::message::{
     Admin, ClientReply, Input, Message, Notice, Origin, Outbox, Recovered, Write,
 };
@@ -151,8 +151,8 @@ const NOTICES_MAX: usize = 512;
 impl Host {
     /// A node with what its journal holds. `seed` must differ from start to start.
     ///
-    /// The node follows the production profile's rules with any settings. Take those from
-    /// [`Profile::config`](crate::Profile::config), because the paper's defaults can lose writes.
+    /// Start from the settings of [`Profile::Production`](crate::Profile::Production). The paper's
+    /// profile is refused, because its defaults can lose writes. Tombstones are kept for good.
     pub fn open(start: Start, journal: &[u8], now: Now, seed: u64) -> Result<Host, BadStart> {
         Host::open_in_zone(start, "", journal, now, seed)
     }
@@ -198,7 +198,8 @@ impl Host {
         }
         // A node that has not joined yet is not bound to the settings that it tried.
         read.stored.view.take_if(|view| !view.ring().is_known());
-        let stored = changes::apply(&start, read.stored, journal)?;
+        let mut stored = changes::apply(&start, read.stored, journal)?;
+        changes::restore_tombstones(&mut stored, me);
         let blank = || Rc::new(View::blank(start.partitioning, start.config.n));
         let founds = start.founding == Founding::Found && stored.view.is_none();
         let founded = founding_view(&start, founders)?.filter(|_| founds).map(Rc::new);
@@ -207,12 +208,10 @@ impl Host {
         let mut actors = ActorNumbers::default();
         stored.writes().for_each(|write| actors.add(&write));
         let recovered = Recovered { stored: stored.clone(), view, seeds: Rc::new([]) };
-        let profile = Profile::Production;
         let config =
-            Rc::new(Config { profile, balance_zones: true, ..Config::clone(&start.config) });
-        let mut node = Node::new(me, config, recovered, seed);
+            Config { balance_zones: true, reap_after: None, ..Config::clone(&start.config) };
+        let mut node = Node::new(me, config.into(), recovered, seed);
         node.set_full_nodes(&[]);
-        node.guard_late_return(now.wall);
         let mut host = Host {
             me,
             ring,
@@ -382,7 +381,7 @@ impl Host {
         self.publish_refusals(now.monotonic);
     }
 
-    /// Each deleted key leaves a floor. They would fill the node in the end, and no delete helps.
+    /// Each key that it coordinates without a copy leaves a floor. They would fill the node in the end, and no delete helps.
     fn bound_floors(&mut self, now: Now) {
         let Start { config, kept_bytes_max, .. } = &self.start;
         if self.keeping.has_floors(config.limits.floors_max, kept_bytes_max / 4) {
@@ -398,9 +397,7 @@ impl Host {
             trace.on_input(&input);
         }
         self.gossip.on_input(&input);
-        self.node.check_absence(now.wall);
         self.node.handle(now, input, &mut self.outbox);
-        self.node.defer_stored_versions(now.monotonic, &mut self.outbox);
         if let Some(PartialChunk { sender, request, refused }) = self.node.take_partial_chunk() {
             self.send_refusal(sender, RefusalMessage::PartialChunk { request, refused });
         }

@@ -37,7 +37,7 @@ pub struct ScanQuery {
     pub allow_down: bool,
 }
 
-/// Consecutive keys of the ring that are not deleted, each with all its siblings.
+/// Consecutive keys of the ring that are not deleted, each with all its values.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Page {
     pub records: Vec<(Key, Record)>,
@@ -172,7 +172,8 @@ impl Scan {
         let last = window.records.keys().next_back().cloned();
         let next = last.filter(|_| window.has_more || end.is_some());
         let records = window.records.into_iter().filter(|(_, record)| !record.is_deleted());
-        Page { records: records.collect(), next, skipped }
+        let values = |(key, all): (Key, Record)| (key, all.without_tombstones().unwrap_or(all));
+        Page { records: records.map(values).collect(), next, skipped }
     }
 }
 

@@ -7,7 +7,7 @@ use crate::data::partitioning::Partitioning;
 use crate::data::version::Versioning;
 use crate::data::zones::skeleton;
 use crate::host::journal::BadJournal;
-use crate::protocol::config::Config;
+use crate::protocol::config::{Config, Profile};
 use crate::wire::{self, Secret};
 
 const ZONE_BYTES_MAX: usize = 64;
@@ -59,6 +59,10 @@ impl Start {
                 &self.address,
                 "an empty string, or a URL that begins with ws:// or wss://",
             );
+        }
+        if self.config.profile != Profile::Production {
+            let allowed = "only the production profile; start from Profile::Production.config()";
+            return bad("config.profile", "paper", allowed);
         }
         Ok(())
     }

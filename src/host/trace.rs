@@ -231,7 +231,7 @@ impl Trace {
         self.exchanges_left = self.exchanges_left.checked_sub(1)?;
         let (key, content) = match op {
             Op::Put(put) => (put.key.clone(), Some(shortened(&put.content))),
-            Op::Get { key, .. } => (key.clone(), None),
+            Op::Get { key, .. } | Op::GetTrustingFallbacks { key, .. } => (key.clone(), None),
             Op::View => return None,
         };
         // The node refuses such a key, and it would defeat the trace's memory bound.

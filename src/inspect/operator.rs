@@ -34,7 +34,8 @@ impl PeerView<'_> {
             waiting_for: self.waiting_for(),
             node: start.name.clone(),
             membership,
-            keys: node.store().len(),
+            keys: node.store().len() - node.store().deleted(),
+            deleted_keys: node.store().deleted(),
             hints: node.hints().len(),
             is_refilling: node.is_refilling(),
             reachable_replicas,
@@ -98,9 +99,11 @@ impl PeerView<'_> {
         let (r, w) = (self.config().r, self.config().w);
         match membership {
             Membership::Joining => Some("the node has not joined the ring yet".into()),
-            Membership::Leaving | Membership::Removed => {
-                Some("the node was removed from the ring".into())
-            }
+            Membership::Leaving => Some(
+                "the node is leaving the ring, and must keep running until it has handed over its data"
+                    .into(),
+            ),
+            Membership::Removed => Some("the node was removed from the ring".into()),
             Membership::Member if self.host.is_cut_off() => {
                 Some(cut_off(&self.host.conflicting_members()))
             }
@@ -114,7 +117,7 @@ impl PeerView<'_> {
             }
             Membership::Member if self.host.is_full() => {
                 Some(match self.host.fullness_of(self.host.id()) {
-                    Some(Fullness::Limit { mib }) => {
+                    Some(Fullness::Limit { mib, .. }) => {
                         format!("the node has reached its storage limit of {mib} MiB")
                     }
                     _ => "the disk is full".into(),

@@ -11,7 +11,7 @@ use crate::base::time::Instant;
 use crate::data::version::{Actor, Causality, Clock, Record, Version};
 use crate::data::view::Member;
 use crate::describe::notice::{Names, of_notice};
-use crate::describe::versions::{clock, ends, versions};
+use crate::describe::versions::{clock, ends, version};
 use crate::host::Host;
 use crate::inspect::views::{generations, merged, quorum, suspicion};
 use crate::protocol::config::Config;
@@ -59,6 +59,13 @@ impl<'h> PeerView<'h> {
             deleted: version.content.is_tombstone,
             clock: clock(self, &version.clock),
         }
+    }
+
+    /// Describes a key's versions. A tombstone beside a value is no sibling (D11).
+    fn shown(&self, all: &[Version]) -> Vec<api::Version> {
+        let is_deleted = all.iter().all(|one| one.content.is_tombstone);
+        let shown = all.iter().filter(|one| is_deleted || !one.content.is_tombstone);
+        shown.map(|one| version(self, one)).collect()
     }
 
     fn index(&self, node: NodeId) -> Option<u32> {
@@ -138,7 +145,7 @@ impl<'h> PeerView<'h> {
     fn keys(&self) -> Vec<api::StoredKey> {
         let stored = |(key, record): (&Key, &Record)| api::StoredKey {
             key: key.bytes().into(),
-            versions: versions(self, record.versions()),
+            versions: self.shown(record.versions()),
         };
         self.host.view().store().records().map(stored).collect()
     }
@@ -149,7 +156,7 @@ impl<'h> PeerView<'h> {
             hints.extend(records.iter().map(|(key, record)| api::StoredHint {
                 target: self.name(target),
                 key: key.bytes().into(),
-                versions: versions(self, record.versions()),
+                versions: self.shown(record.versions()),
             }));
         }
         hints
@@ -181,7 +188,7 @@ impl<'h> PeerView<'h> {
                 kind: hint_for.map_or(api::HolderKind::Replica, |_| api::HolderKind::Hint),
                 hint_for: hint_for.and_then(|node| self.index(node)),
                 state: api::NodeState::Up,
-                versions: versions(self, record.versions()),
+                versions: self.shown(record.versions()),
             })
         };
         let alive = merged(copies.iter().map(|&(_, record)| &**record));
@@ -194,7 +201,7 @@ impl<'h> PeerView<'h> {
             angle: key.position().turn(),
             partition: partition.0,
             walk: (1..).zip(view.ring().homes(partition)).filter_map(step).collect(),
-            alive: versions(self, &alive),
+            alive: self.shown(&alive),
             holders: copies.iter().filter_map(holder).collect(),
             superseded: generations(past.map(|(name, clock)| (name.clone(), clock)), supersedes),
         }
@@ -224,7 +231,7 @@ impl<'h> PeerView<'h> {
     pub fn state_view(&self, now: Instant) -> api::PeerState {
         let (id, view) = (self.host.id(), self.host.view());
         let (ring, records) = (view.ring(), view.store().records());
-        let keys = records.map(|(key, held)| (key.bytes(), versions(self, held.versions())));
+        let keys = records.map(|(key, held)| (key.bytes(), self.shown(held.versions())));
         api::PeerState {
             now_ms: now.as_ms_f64(),
             name: self.host.start().name.clone(),
@@ -303,6 +310,7 @@ fn reason(reason: FailureReason) -> api::FailureReason {
         FailureReason::BadQuorum => api::FailureReason::BadQuorum,
         FailureReason::TooLarge => api::FailureReason::TooLarge,
         FailureReason::NotAMember => api::FailureReason::NotAMember,
+        FailureReason::NoPrimary => api::FailureReason::NoPrimary,
         FailureReason::Timeout => api::FailureReason::Timeout,
     }
 }

@@ -45,7 +45,7 @@ pub(crate) fn settings(setup: &Setup) -> RunSettings {
         request_timeout_ms: config.request_timeout.as_ms_f64(),
         replica_timeout_ms: config.replica_timeout.as_ms_f64(),
         suspect_after_ms: config.suspect_after.as_ms_f64(),
-        reap_after_ms: config.reap_after.as_ms_f64(),
+        reap_after_ms: config.reap_after.map(|span| span.as_ms_f64()),
         suspect_phi: config.suspect_phi.map(|thousandths| f64::from(thousandths) / 1_000.0),
         write_buffer: config.write_buffer,
         write_buffer_flush_ms: config.write_buffer_flush.as_ms_f64(),

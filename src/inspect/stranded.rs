@@ -40,7 +40,6 @@ impl PeerView<'_> {
             is_cut_off: self.host.is_cut_off(),
             zones: zone_statuses(self.host.view().membership()),
             zone_error: self.host.zone_error(),
-            is_withholding: self.host.is_withholding(),
         }
     }
 
@@ -73,13 +72,17 @@ impl PeerView<'_> {
     }
 
     fn full_node(&self, id: NodeId) -> FullNode {
-        let (cause, limit_mib) = match self.host.fullness_of(id) {
-            Some(Fullness::Limit { mib }) => (FullCause::Limit, Some(mib)),
-            Some(Fullness::LowSpace) => (FullCause::LowSpace, None),
-            Some(Fullness::NoSpace) => (FullCause::NoSpace, None),
-            None => (FullCause::Unknown, None),
+        let (cause, limit_mib, deleting_helps) = match self.host.fullness_of(id) {
+            Some(Fullness::Limit { mib, deleting_helps }) => {
+                (FullCause::Limit, Some(mib), deleting_helps)
+            }
+            Some(Fullness::LowSpace { deleting_helps }) => {
+                (FullCause::LowSpace, None, deleting_helps)
+            }
+            Some(Fullness::NoSpace) => (FullCause::NoSpace, None, false),
+            None => (FullCause::Unknown, None, false),
         };
-        FullNode { id: id.0, name: self.name(id), cause, limit_mib }
+        FullNode { id: id.0, name: self.name(id), cause, limit_mib, deleting_helps }
     }
 
     /// Returns the partitions whose replicas have all left, and are suspected by this node.

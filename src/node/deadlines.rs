@@ -1,4 +1,4 @@
-//! Lets a client wait longer than the ring's request timeout.
+//! Lets a client wait longer than the ring's request timeout, or end a read earlier.
 //!
 //! A request keeps its original deadline, from which latencies are computed. When that comes, the
 //! request is given more time, one request timeout at a time.
@@ -20,6 +20,15 @@ impl Node {
 
     pub(super) fn extended_deadline(&self, origin: Origin) -> Option<Instant> {
         self.extended_deadlines.iter().find(|(other, _)| *other == origin).map(|&(_, at)| at)
+    }
+
+    /// Ends a read before `deadline`, if its client waits no longer. The read may know enough by
+    /// then to say "not found".
+    #[inline]
+    pub(super) fn expire_early(&mut self, sequence: u32, origin: Origin, deadline: Instant) {
+        if let Some(earlier) = self.extended_deadline(origin).filter(|&at| at < deadline) {
+            self.requests.expire_at(sequence, earlier);
+        }
     }
 
     /// Gives a request more time if its client is still waiting. Returns whether it did.

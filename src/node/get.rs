@@ -10,7 +10,7 @@
 //! ```
 //!
 //! The functions are in that order. `quorum` chooses the nodes and replaces one that fails,
-//! `recovery` handles a replica that has lost its disk, `fallback_reads` one that is slow, and
+//! `recovery` handles a replica that has lost its disk, `not_found` a read that finds no value, and
 //! `blocking_repair` delays the reply.
 
 use smallvec::SmallVec;
@@ -29,6 +29,13 @@ use crate::protocol::coordinator::tally::{Progress, Tally};
 use crate::protocol::message::{Message, Notice, Origin, Outbox, Reply};
 use crate::protocol::profile::Rule;
 
+/// What a client's read asks for.
+pub(super) struct Read {
+    pub key: Key,
+    pub r: Option<u32>,
+    pub trusts_fallbacks: bool,
+}
+
 impl Node {
     /// Any node may coordinate a read (§6.4), so none is forwarded.
     pub(super) fn on_client_get(
@@ -36,13 +43,11 @@ impl Node {
         now: Instant,
         client: ClientId,
         request: u64,
-        key: Key,
-        r: Option<u32>,
+        read: Read,
         out: &mut Outbox,
     ) {
         let origin = Origin::Client { client, request };
-        let need = r.unwrap_or(self.config.r as u32);
-        self.coordinate_get(now, (origin, now + self.config.request_timeout), key, need, out);
+        self.coordinate_get(now, (origin, now + self.config.request_timeout), read, out);
     }
 
     /// Asks the first N healthy nodes of the key's preference list for their versions.
@@ -51,10 +56,10 @@ impl Node {
         &mut self,
         now: Instant,
         (origin, deadline): (Origin, Instant),
-        key: Key,
-        need: u32,
+        Read { key, r, trusts_fallbacks }: Read,
         out: &mut Outbox,
     ) {
+        let need = r.unwrap_or(self.config.r as u32);
         if let Some(reason) = self.refusal(&key, 0, need) {
             return refuse(origin, reason, need, 0, out);
         }
@@ -66,9 +71,12 @@ impl Node {
 
         let Quorum { replicas, .. } = &quorum;
         let tally = Tally::of_get(need, self.rule_for(partition, replicas), replicas);
-        let (kind, homes) = (Kind::Get(GetOp::new(tally)), self.places(partition));
+        let mut op = GetOp::new(tally);
+        op.trusts_fallbacks = trusts_fallbacks;
+        let (kind, homes) = (Kind::Get(op), self.places(partition));
         let running = Running { origin, key: key.clone(), partition, homes, deadline, kind };
         let sequence = self.begin(now, running, need, replicas, out);
+        self.expire_early(sequence, origin, deadline);
         let request = self.request_id(sequence);
         for replica in replicas.iter().filter(|replica| replica.node != self.id) {
             let (key, stands_in_for) = (key.clone(), self.asked_as(partition, replica));
@@ -156,18 +164,9 @@ impl Node {
         watch_trip(&self.config, &mut self.trips, replica, running.deadline, now);
         out.notice(|| Notice::Acknowledged { request, replica });
         if progress == Progress::Answer {
-            let merged = op.merged().as_ref();
-            let clock = merged.map_or_else(Clock::default, |held| held.clock());
-            let siblings = merged.filter(|held| !held.is_deleted()).cloned();
-            let mut context = Context { key: running.key.clone(), clock, reader: op.fastest() };
-            prune(&self.config, &mut context, merged.map_or(&[], |held| held.versions()), out);
-            let (origin, deadline) = (running.origin, running.deadline);
-            let reply = Reply::Got { siblings, context }.into();
-            if self.config.is_repair_blocking() {
-                self.begin_write_back(now, sequence, reply, out);
-            } else {
-                self.watch_answer(now, origin, deadline, out);
-                answer(origin, reply, out);
+            match op.has_value() || !self.config.follows(Rule::AwaitSlowReplicas) {
+                true => self.answer_get(now, sequence, out),
+                false => op.tally.set_client_told(false),
             }
         } else if op.write_back.is_some() {
             self.continue_write_back(now, sequence, out);
@@ -175,8 +174,29 @@ impl Node {
         if self.config.safe_recovery {
             self.count_refilling(now, sequence, out);
         }
-        self.count_postponed_if_settled(now, sequence, out);
+        self.settle_not_found(now, sequence, out);
         self.finish_get(sequence, out);
+    }
+
+    /// Replies with the merged versions, and a context that covers them.
+    #[inline]
+    pub(super) fn answer_get(&mut self, now: Instant, sequence: u32, out: &mut Outbox) {
+        let Some(running) = self.requests.get_mut(sequence) else { return };
+        let Kind::Get(op) = &mut running.kind else { return };
+        op.tally.set_client_told(true);
+        let merged = op.merged().as_ref();
+        let clock = merged.map_or_else(Clock::default, |held| held.clock());
+        let siblings = merged.filter(|held| !held.is_deleted()).cloned();
+        let mut context = Context { key: running.key.clone(), clock, reader: op.fastest() };
+        prune(&self.config, &mut context, merged.map_or(&[], |held| held.versions()), out);
+        let (origin, deadline) = (running.origin, running.deadline);
+        let reply = Reply::Got { siblings, context }.into();
+        if self.config.is_repair_blocking() {
+            self.begin_write_back(now, sequence, reply, out);
+        } else {
+            self.watch_answer(now, origin, deadline, out);
+            answer(origin, reply, out);
+        }
     }
 
     /// Read repair (§5): once no response is awaited, sends the result to the stale primary

@@ -30,7 +30,6 @@ impl Node {
             out.notice(|| Notice::GossipRound { with: peer });
             out.send(peer, Message::Digest { beats: self.membership.digest(), view });
         }
-        self.confirm_members(now, out);
         self.probe_suspects(out);
         self.refill_round(out);
         self.ask_to_join(out);
@@ -108,10 +107,6 @@ impl Node {
             out.send(from, Message::News { newer, wanted });
         }
         let is_same = self.membership.view().digest() == view || is_planted(Fault::ViewNotTold);
-        if is_same {
-            self.late_return.confirm(from);
-            self.note_contact(from);
-        }
         let mine = self.membership.view();
         // Who has left, and waits to be sure that all it knows is known, hears that it is.
         let is_leaver = self.membership.roster().index_of(from).is_none();

@@ -47,15 +47,16 @@ impl Node {
         let siblings = siblings.as_ref();
         let held = self.hints.get(target, key);
         let own_counter = self.counter_at_risk(held);
+        let incoming = self.with_one_tombstone(held, siblings);
         let has_room = self.can_copy(siblings)
             && self.disk_takes(held, siblings)
-            && self.fits_with(held, siblings)
+            && self.fits_with(held, &incoming)
             && (held.is_some() || self.hints.len() < self.config.limits.hints_max);
         if !has_room {
             out.notice(|| Notice::Overloaded { key: key.clone() });
             return false;
         }
-        if let Some(siblings) = self.hints.merge(target, key, siblings) {
+        if let Some(siblings) = self.hints.merge(target, key, &incoming) {
             self.keep_counter(key, own_counter, &siblings, out);
             if siblings.is_deleted() {
                 // A full node takes the tombstone of a value that it has refused.
@@ -100,7 +101,7 @@ impl Node {
             let is_value =
                 |to, key: &Key| self.hints.get(to, key).is_some_and(|hint| !hint.is_deleted());
             let turn = |to, key: &Key| match self.flow.links.get(to) {
-                _ if !is_back(to) || !self.late_return.may_hand_off(to) => Turn::Skip,
+                _ if !is_back(to) => Turn::Skip,
                 Some(link) if link.refuses_values(now) && is_value(to, key) => Turn::Skip,
                 Some(link) if !link.has_room(now) => Turn::Wait,
                 _ => Turn::Send,
@@ -194,9 +195,6 @@ impl Node {
     /// Hints for a node that is no home of their keys any more go to the present homes (§4.6), to
     /// each: which of the places they stand for is not known here.
     pub(super) fn redirect_hints(&mut self, out: &mut Outbox) {
-        if self.late_return.is_late() {
-            return;
-        }
         let ring = self.membership.view().ring();
         let is_astray =
             |target: NodeId, key: &Key| !ring.is_home(ring.partition_of(key.position()), target);

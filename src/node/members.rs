@@ -161,11 +161,6 @@ impl Node {
         out: &mut Outbox,
     ) {
         self.learn(now, theirs, out);
-        self.late_return.confirm(from);
-        // A member that has lost its disk knows nothing of the ring yet.
-        if theirs.has_joined(from) {
-            self.note_contact(from);
-        }
         let mine = self.membership.view();
         if mine.digest() == theirs.digest() {
             self.members.told = Some(theirs.digest());
@@ -180,14 +175,12 @@ impl Node {
 
     /// Takes over what another's view says besides.
     pub(super) fn learn(&mut self, now: Instant, theirs: &Rc<View>, out: &mut Outbox) {
-        let former = self.membership.own_row().map(|_| self.membership.view().clone());
         let is_handled = self.config.safe_recovery && self.reconcile_founding(now, theirs, out);
         if !is_handled
             && let Some(both) = self.membership.learn(theirs, self.config.limits.members_max)
         {
             self.adopt(now, both, out);
         }
-        self.check_replacement(former);
         self.take_share(now, out);
     }
 
@@ -255,7 +248,6 @@ impl Node {
         out.writes.push(Write::View(view.clone()));
         self.is_replanning = true;
         let old = self.membership.adopt(view.clone());
-        self.late_return.on_view(&old, &view, self.id);
         if old.ring().ends() != view.ring().ends() {
             self.on_other_partitions(out);
         }

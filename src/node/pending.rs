@@ -7,6 +7,7 @@
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, PartitionId};
 use crate::base::time::Instant;
+use crate::node::get::Read;
 use crate::node::{Node, NodeView};
 use crate::protocol::config::QuorumRule;
 use crate::protocol::coordinator::quorum::Replicas;
@@ -75,9 +76,10 @@ impl Node {
             // A node that is a replica now may have answered before it had the data, so start over.
             Kind::Get(op) => {
                 let (client, key) = ((running.origin, running.deadline), running.key.clone());
-                let need = op.tally.need() as u32;
+                let r = Some(op.tally.need() as u32);
+                let read = Read { key, r, trusts_fallbacks: op.trusts_fallbacks };
                 self.requests.end(sequence);
-                self.coordinate_get(now, client, key, need, out);
+                self.coordinate_get(now, client, read, out);
             }
             // The copy of a pending replica that the new view does not list will be passed on, so
             // a later read need not meet it.

@@ -218,6 +218,7 @@ impl Node {
             }
             _ => self.replace(now, sequence, refused, out),
         }
+        self.settle_not_found(now, sequence, out);
     }
 
     /// Finds the next node in place of one that is silent or refused; also after the client was
@@ -346,10 +347,11 @@ impl Node {
 
     /// The time bound of a request has come: whoever still waits is answered, whatever has come.
     pub(super) fn on_request_over(&mut self, now: Instant, sequence: u32, out: &mut Outbox) {
-        self.count_postponed_if_settled(now, sequence, out);
+        self.settle_not_found(now, sequence, out);
         if self.prolong(now, sequence) {
             return;
         }
+        self.settle_not_found_at_timeout(now, sequence, out);
         let ended = self.requests.take(sequence);
         let Some(running) = ended.filter(|_| !is_planted(Fault::TimeoutForgotten)) else { return };
         let (needed, reached) = match &running.kind {

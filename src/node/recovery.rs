@@ -180,7 +180,7 @@ impl Node {
             && op.tally.on_refilling(from)
         {
             self.count_refilling(now, sequence, out);
-            self.count_postponed_if_settled(now, sequence, out);
+            self.settle_not_found(now, sequence, out);
         }
     }
 
@@ -189,9 +189,9 @@ impl Node {
     pub(super) fn count_refilling(&mut self, now: Instant, sequence: u32, out: &mut Outbox) {
         if let Some(Running { kind: Kind::Get(op), homes, .. }) = self.requests.get_mut(sequence)
             && let Some(node) = op.tally.refilling()
-            && (op.merged().as_ref().is_some_and(|record| !record.is_deleted())
-                || homes.iter().flatten().all(|&home| op.tally.has_responded(home)))
+            && (op.has_value() || homes.iter().flatten().all(|&home| op.tally.has_responded(home)))
         {
+            op.refilling.push(node);
             self.count_fetched(now, sequence, node, None, out);
         }
     }
@@ -211,8 +211,8 @@ fn is_initial(view: &View) -> bool {
 /// Bounds the context that a client gets with the versions `shown`.
 #[inline]
 pub(super) fn prune(config: &Config, context: &mut Context, shown: &[Version], out: &mut Outbox) {
-    if config.safe_recovery && config.versioning == Versioning::Dotted && context.clock.prune(shown)
-    {
+    let may_grow = config.safe_recovery || config.keeps_tombstones();
+    if may_grow && config.versioning == Versioning::Dotted && context.clock.prune(shown) {
         out.notice(|| Notice::ClockCut { key: context.key.clone() });
     }
 }

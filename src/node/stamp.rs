@@ -123,7 +123,8 @@ impl Node {
 pub(super) fn highest_counter(held: &Siblings, actor: Actor) -> u64 {
     // Which of the few entries is the actor's is as good as random, so nothing is branched on.
     let own = |maker: Actor, counter: u64| if maker == actor { counter } else { 0 };
-    held.versions().iter().fold(0, |highest, version| {
+    let in_history = held.history().map_or(0, |history| history.get(actor));
+    held.versions().iter().fold(in_history, |highest, version| {
         let entries = version.clock.entries().iter();
         let highest = entries.fold(highest, |highest, e| highest.max(own(e.actor, e.counter)));
         highest.max(own(version.dot.actor, version.dot.counter))

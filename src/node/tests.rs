@@ -12,12 +12,11 @@ use crate::protocol::message::{Admin, Asks, ClientReply, FailureReason, Put, Rep
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
-mod fallback_reads;
 mod flow;
-mod late_return;
 #[cfg(not(target_arch = "wasm32"))]
 mod limits;
 mod moving;
+mod not_found;
 mod pending;
 mod recovery;
 mod roles;

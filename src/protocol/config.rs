@@ -58,8 +58,9 @@ pub struct Config {
     /// A thousandth to [`PHI_MAX`].
     pub suspect_phi: Option<u32>,
     /// How long a tombstone is held before anybody asks whether it may be forgotten, and how long
-    /// what is older is refused after that: longer than a message can be on its way.
-    pub reap_after: Span,
+    /// what is older is refused after that: longer than a message can be on its way. With `None`,
+    /// tombstones are kept for good, as a [`Host`](crate::Host) always does (D11).
+    pub reap_after: Option<Span>,
     /// Copies and hints of puts that may wait unwritten while their puts are answered, up to
     /// [`WRITE_BUFFER_MAX`]; 0 keeps the durability rule to the letter. (§6.1: a thousand)
     pub write_buffer: usize,
@@ -160,7 +161,7 @@ pub struct Limits {
     pub chunk_bytes_max: usize,
     /// Hashes of trees, or of records, that go in one message.
     pub hashes_max: usize,
-    /// Tombstones in the replica store; one more delete is refused.
+    /// Tombstones that wait to be collected; one more delete is refused.
     pub tombstones_max: usize,
     /// Tombstones asked about at a time.
     pub burials_max: usize,
@@ -234,7 +235,7 @@ impl Default for Config {
             replica_timeout: Span::from_ms(100),
             suspect_after: Span::from_ms(10_000),
             suspect_phi: None,
-            reap_after: Span::from_ms(60_000),
+            reap_after: Some(Span::from_ms(60_000)),
             write_buffer: 0,
             write_buffer_flush: Span::from_ms(1_000),
             durable_replica: false,
@@ -269,6 +270,11 @@ const INTERVAL_MIN: Span = Span::from_ms(1);
 
 impl Config {
     #[inline]
+    pub(crate) fn keeps_tombstones(&self) -> bool {
+        self.reap_after.is_none()
+    }
+
+    #[inline]
     pub(crate) fn is_repair_blocking(&self) -> bool {
         self.read_repair == ReadRepair::Blocking
     }
@@ -286,7 +292,7 @@ impl Config {
             ("request_timeout_ms", self.request_timeout),
             ("replica_timeout_ms", self.replica_timeout),
             ("suspect_after_ms", self.suspect_after),
-            ("reap_after_ms", self.reap_after),
+            ("reap_after_ms", self.reap_after.unwrap_or(INTERVAL_MAX)),
             ("write_buffer_flush_ms", self.write_buffer_flush),
             ("admission_p99_ms", self.admission_p99),
         ] {

@@ -12,7 +12,7 @@ pub(crate) enum Rule {
     /// A node that misses one request but responds to others is not suspected. Real processes
     /// pause, as in a garbage collection (D35).
     TrustBusyNodes,
-    /// A fallback node's "not found" waits for the primary replicas, which may have the key (D33).
+    /// A read says "not found" only after the primary replicas have, as they may have the key (D33).
     AwaitSlowReplicas,
     /// A node that starts greets every member, so that none goes on suspecting it (D6).
     GreetMembers,
@@ -20,6 +20,9 @@ pub(crate) enum Rule {
     DrainHints,
     /// Only a replica passes a partition on. An empty one would report stored keys as missing (D9).
     NeverStartPartitionsEmpty,
+    /// A leaving node remains a replica until it has delivered its hints, so that the ring shows
+    /// its removal as unfinished (D9).
+    KeepLastPartition,
     /// Tokens move until the members store equally many replicas, which equal numbers of tokens
     /// do not ensure (D10).
     BalanceReplicas,
@@ -29,8 +32,6 @@ pub(crate) enum Rule {
 
 /// How many bytes a real node stores, unless it is configured otherwise.
 pub(crate) const KEPT_BYTES_MAX: usize = 256 << 20;
-/// Every member remembers every collected tombstone, so those get only a small part of its storage.
-pub(crate) const KEPT_BYTES_PER_GRAVE: usize = 512;
 
 impl Profile {
     /// Returns the default settings of this profile. They also select it.
@@ -45,12 +46,10 @@ impl Profile {
                 forward_puts: false,
                 // Real disks are lost, and restored from backups (D23, D30, D31).
                 safe_recovery: true,
-                limits: Limits {
-                    // Tombstones must be collected as fast as clients delete (D11).
-                    due_max: 2_048,
-                    graves_max: KEPT_BYTES_MAX / KEPT_BYTES_PER_GRAVE,
-                    ..Limits::default()
-                },
+                // A backup or a returning node would revive keys whose tombstones are gone (D11).
+                reap_after: None,
+                // If tombstones are collected, that must be as fast as clients delete.
+                limits: Limits { due_max: 2_048, ..Limits::default() },
                 ..Config::default()
             },
         }

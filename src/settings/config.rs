@@ -74,7 +74,7 @@ pub fn config(
         request_timeout: span(form.request_timeout_ms, default.request_timeout),
         replica_timeout: span(form.replica_timeout_ms, default.replica_timeout),
         suspect_after: span(form.suspect_after_ms, default.suspect_after),
-        reap_after: span(form.reap_after_ms, default.reap_after),
+        reap_after: form.reap_after_ms.map(|ms| Span::from_ms_f64(ms.0)).or(default.reap_after),
         suspect_phi: form.suspect_phi.map(|phi| thousandths(phi.0)),
         write_buffer: form.write_buffer.map_or(0, |max| max.0 as usize),
         write_buffer_flush: span(form.write_buffer_flush_ms, default.write_buffer_flush),

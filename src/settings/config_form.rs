@@ -92,7 +92,8 @@ object! {
         /// A node is suspected when its latest heartbeat is older than this. Default: 10,000.
         suspect_after_ms: Option<Interval> = default,
         /// The minimum age at which a tombstone is garbage-collected. It must exceed the longest
-        /// message delay. Default: 60,000.
+        /// message delay. Default: 60,000. The production profile keeps tombstones unless this is
+        /// given, and real rings ignore it.
         reap_after_ms: Option<Interval> = default,
         /// The threshold of a phi accrual failure detector, used instead of `suspect_after_ms`. 8
         /// corresponds to about 18 mean heartbeat intervals of silence.

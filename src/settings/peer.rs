@@ -13,7 +13,7 @@ use crate::data::version::Versioning;
 use crate::protocol::config::{Config, N_MAX, QuorumRule};
 use crate::protocol::message::Replication;
 use crate::protocol::modes::Modes;
-use crate::protocol::profile::{KEPT_BYTES_MAX, KEPT_BYTES_PER_GRAVE};
+use crate::protocol::profile::KEPT_BYTES_MAX;
 
 /// What a node of a real ring is given. Names and secret are checked by who uses them.
 #[derive(Clone, Debug)]
@@ -97,9 +97,8 @@ impl PeerOptions {
             form.config.w.get_or_insert(Whole(n.min(stored.w.into())));
         }
         let salt = Rng::stream(&form.ring, "tokens").next_u64();
-        let (mut config, partitioning) = config::config(&form.config, N_MAX, salt)?;
+        let (config, partitioning) = config::config(&form.config, N_MAX, salt)?;
         let kept_bytes_max = form.kept_mib_max.map_or(KEPT_BYTES_MAX, |max| (max.0 as usize) << 20);
-        config.limits.graves_max = kept_bytes_max / KEPT_BYTES_PER_GRAVE;
         let PeerForm { ring, secret, name, address, found, zone, founder_zones, .. } = form;
         Ok(PeerOptions {
             ring,

@@ -192,8 +192,7 @@ impl Peer {
     /// Puts `value`; answers the request's number. An empty `context` is a blind put; `w` 0 is the
     /// ring's W. `metadata` is an object of texts, as JSON, or empty. Throws on a context that is
     /// none, or another key's. `timeout_ms` extends the ring's request timeout.
-    #[wasm_bindgen(js_name = put)]
-    pub fn put_within(
+    pub fn put(
         &mut self,
         key: &[u8],
         value: &[u8],
@@ -208,8 +207,7 @@ impl Peer {
     }
 
     /// Puts a tombstone.
-    #[wasm_bindgen(js_name = delete)]
-    pub fn delete_within(
+    pub fn delete(
         &mut self,
         key: &[u8],
         context: &str,
@@ -225,10 +223,20 @@ impl Peer {
         )
     }
 
-    /// Asks for a key; `r` 0 is the ring's R.
-    #[wasm_bindgen(js_name = get)]
-    pub fn get_within(&mut self, key: &[u8], r: u32, timeout_ms: Option<u32>) -> f64 {
-        let op = Op::Get { key: Key::new(key), r: (r > 0).then_some(r) };
+    /// Asks for a key; `r` 0 is the ring's R. With `trusts_fallbacks`, fallback nodes alone may
+    /// say that it has no value.
+    pub fn get(
+        &mut self,
+        key: &[u8],
+        r: u32,
+        timeout_ms: Option<u32>,
+        trusts_fallbacks: Option<bool>,
+    ) -> f64 {
+        let (key, r) = (Key::new(key), (r > 0).then_some(r));
+        let op = match trusts_fallbacks {
+            Some(true) => Op::GetTrustingFallbacks { key, r },
+            Some(false) | None => Op::Get { key, r },
+        };
         self.request(op, timeout_ms)
     }
 
@@ -372,28 +380,6 @@ impl Peer {
 }
 
 impl Peer {
-    /// [`Peer::put_within`] the ring's request timeout.
-    pub fn put(
-        &mut self,
-        key: &[u8],
-        value: &[u8],
-        metadata: &str,
-        context: &str,
-        w: u32,
-    ) -> Result<f64, JsError> {
-        self.put_within(key, value, metadata, context, w, None)
-    }
-
-    /// [`Peer::delete_within`] the ring's request timeout.
-    pub fn delete(&mut self, key: &[u8], context: &str, w: u32) -> Result<f64, JsError> {
-        self.delete_within(key, context, w, None)
-    }
-
-    /// [`Peer::get_within`] the ring's request timeout.
-    pub fn get(&mut self, key: &[u8], r: u32) -> f64 {
-        self.get_within(key, r, None)
-    }
-
     fn write(
         &mut self,
         key: &[u8],

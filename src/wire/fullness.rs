@@ -1,5 +1,4 @@
 //! The message that says why a host is full. It precedes each report that says that it is.
-//! Releases up to 0.7.0 drop it, and send none.
 
 use serde::{Deserialize, Serialize};
 
@@ -9,13 +8,14 @@ use crate::wire::{DecodeError, RingId, TooLong, body, frame};
 /// The first byte of the frame's body. No other message begins with it.
 const TAG: u8 = 0x7c;
 
-/// Why a node refuses puts. Each cause has a different remedy.
+/// Why a node refuses puts. Each cause has a different remedy. `deleting_helps` says whether
+/// deletes could free much, although each leaves a tombstone.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(crate) enum Fullness {
     /// The node stores as much as its configuration allows.
-    Limit { mib: u32 },
+    Limit { mib: u32, deleting_helps: bool },
     /// The disk has room only for deletes and a compaction.
-    LowSpace,
+    LowSpace { deleting_helps: bool },
     /// An append has found no room, so deletes fail too.
     NoSpace,
 }
@@ -43,8 +43,8 @@ mod tests {
     #[test]
     fn the_encoding_is_stable_and_is_no_message_of_a_node() {
         let samples: [(Fullness, &[u8]); 3] = [
-            (Fullness::Limit { mib: 512 }, &[124, 0, 128, 4]),
-            (Fullness::LowSpace, &[124, 1]),
+            (Fullness::Limit { mib: 512, deleting_helps: true }, &[124, 0, 128, 4, 1]),
+            (Fullness::LowSpace { deleting_helps: false }, &[124, 1, 0]),
             (Fullness::NoSpace, &[124, 2]),
         ];
         for (fullness, body) in samples {

@@ -42,4 +42,4 @@ pub use names::{
 };
 
 /// Nodes of another version are refused, and told so. It rises when any encoding changes.
-pub const FORMAT_VERSION: u16 = 7;
+pub const FORMAT_VERSION: u16 = 8;

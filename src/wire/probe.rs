@@ -59,7 +59,9 @@ pub struct Layout {
 
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
 pub struct NodeState {
+    /// Its records, of which `deleted` have only tombstones.
     pub keys: u32,
+    pub deleted: u32,
     /// The records in partitions of which the node is not a replica.
     pub strays: u32,
     pub is_full: bool,
@@ -92,6 +94,9 @@ pub struct Root {
     pub hash: u64,
     #[serde(with = "postcard::fixint::le")]
     pub keys: u32,
+    /// Those of the keys that have only tombstones.
+    #[serde(with = "postcard::fixint::le")]
+    pub deleted: u32,
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -106,8 +111,6 @@ pub struct StoredCopy {
 pub enum Role {
     Replica,
     HintFor(NodeId),
-    /// A tombstone that the node has agreed to garbage-collect.
-    Collected,
 }
 
 pub fn to_text(message: &impl Serialize) -> String {

@@ -58,6 +58,12 @@ pub struct Entry {
     pub stamp: WallTime,
 }
 
+impl Entry {
+    pub(super) fn contains(&self, dot: Dot) -> bool {
+        self.actor == dot.actor && self.after < dot.counter && dot.counter <= self.counter
+    }
+}
+
 /// A vector clock: the events that it knows of, in the order of actors. Entries of one actor
 /// neither overlap nor touch.
 #[derive(Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
@@ -145,8 +151,7 @@ impl Clock {
     }
 
     fn entry_with(&self, dot: Dot) -> Option<&Entry> {
-        let mut entries = self.0.iter();
-        entries.find(|e| e.actor == dot.actor && e.after < dot.counter && dot.counter <= e.counter)
+        self.0.iter().find(|entry| entry.contains(dot))
     }
 
     /// Whether the event is one that this clock knows of.

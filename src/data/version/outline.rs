@@ -19,6 +19,9 @@ impl Siblings {
     pub(crate) fn outline(&self) -> Record {
         let outline =
             |it: &Version| Version::made_by(it.dot, it.clock.clone(), it.content.outline().into());
-        Siblings::of(self.versioning, self.versions.iter().map(outline).collect()).into()
+        let versions = self.versions.iter().map(outline).collect();
+        let mut record = Siblings { versions, ..self.clone() };
+        record.sum_up();
+        record.into()
     }
 }

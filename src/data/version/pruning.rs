@@ -4,12 +4,12 @@
 //! the oldest retired actors, but keeps the dots of the versions that its client was shown. The
 //! next version then lacks part of its parent's clock, so long clocks are also compared by dot.
 //!
-//! Pruning never adds an event to a clock, so it cannot lose a write. At worst a replica that has
-//! been stale for a long time brings a superseded version back as a sibling.
+//! Pruning never adds an event to a clock, so it cannot lose a write. What a new version's clock
+//! lacks, its replicas keep in the record's `history`.
 
 use std::cmp::Reverse;
 
-use super::{Actor, Causality, Clock, Version};
+use super::{Actor, Causality, Clock, Entry, Version};
 
 impl Clock {
     /// The number of retired actors that a context keeps. A pruned clock is always longer.
@@ -37,7 +37,8 @@ impl Clock {
             }
         }
         entries.retain(|entry| kept.contains(&entry.actor));
-        entries.sort_by_key(|entry| !is_shown(entry.actor));
+        let has_shown_dot = |entry: &Entry| shown.iter().any(|version| entry.contains(version.dot));
+        entries.sort_by_key(|entry| (!has_shown_dot(entry), !is_shown(entry.actor)));
         entries.truncate(Clock::ENTRIES_MAX - 1);
         entries.sort();
         self.0 = entries.into();
@@ -113,6 +114,16 @@ mod tests {
         for sibling in &siblings {
             assert_eq!(Versioning::Dotted.compare(&merged, sibling), Causality::After);
         }
+    }
+
+    #[test]
+    fn a_context_keeps_the_dot_of_a_sibling_however_many_gaps_follow_it() {
+        let sibling = write(0, 0, &[]);
+        let mut clock = sibling.clock.clone();
+        for gap in 1..300 {
+            clock.add(Dot { counter: 1 + 2 * gap, ..sibling.dot }, WallTime(gap as i64));
+        }
+        assert!(clock.prune(std::slice::from_ref(&sibling)) && clock.contains(sibling.dot));
     }
 
     #[test]

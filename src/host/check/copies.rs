@@ -16,7 +16,7 @@ pub(super) struct Copies {
 
 impl Copies {
     pub fn add(&mut self, node: NodeId, StoredCopy { role, record, .. }: &StoredCopy) {
-        if !self.is_closed && *role != Role::Collected && !self.required.contains(record) {
+        if !self.is_closed && !self.required.contains(record) {
             self.required.push(record.clone());
         }
         self.stored.push((node, *role, record.clone()));
@@ -40,6 +40,16 @@ impl Copies {
         !self.required.is_empty()
     }
 
+    /// Returns whether the required versions together leave only tombstones.
+    pub fn is_deleted(&self) -> bool {
+        merged(self.required.iter()).is_some_and(|record| record.is_deleted())
+    }
+
+    /// Returns whether the node's replica has only tombstones.
+    pub fn is_deleted_on(&self, node: NodeId) -> bool {
+        self.stored.iter().any(|it| it.0 == node && it.1 == Role::Replica && it.2.is_deleted())
+    }
+
     pub fn is_on(&self, node: NodeId) -> bool {
         self.stored.iter().any(|copy| copy.0 == node)
     }
@@ -60,7 +70,6 @@ impl Copies {
         self.are_in(|_, role| !matches!(role, Role::HintFor(_)))
     }
 
-    /// A tombstone that was garbage-collected counts like one that is stored.
     fn are_in(&self, is_counted: impl Fn(NodeId, Role) -> bool) -> bool {
         let counted = self.stored.iter().filter(|copy| is_counted(copy.0, copy.1));
         self.are_among(counted.map(|copy| &copy.2))
@@ -73,10 +82,7 @@ impl Copies {
     }
 
     fn are_among<'r>(&self, records: impl Iterator<Item = &'r Record>) -> bool {
-        let merged = records.cloned().reduce(|mut all, record| {
-            all.join(&record);
-            all
-        });
+        let merged = merged(records);
         self.required.iter().all(|record| merged.as_ref().is_some_and(|all| all.includes(record)))
     }
 
@@ -89,4 +95,11 @@ impl Copies {
         knowing.peek()?;
         Some(if knowing.any(has_value) { WriteFate::Stored } else { WriteFate::Superseded })
     }
+}
+
+fn merged<'r>(records: impl Iterator<Item = &'r Record>) -> Option<Record> {
+    records.cloned().reduce(|mut all, record| {
+        all.join(&record);
+        all
+    })
 }

@@ -18,6 +18,8 @@ type Branch = (PartitionId, u16);
 pub(super) struct Descent {
     /// The number of keys that each node stores of each partition.
     sizes: BTreeMap<PartitionId, BTreeMap<NodeId, u32>>,
+    /// For each partition, the node that stores the most keys of it, with its root.
+    fullest: BTreeMap<PartitionId, (NodeId, Root)>,
     /// The hashes of the last round. One that is missing is 0, the hash of no records.
     hashes: BTreeMap<Branch, BTreeMap<NodeId, u64>>,
     /// The branches whose children are asked for next.
@@ -30,7 +32,11 @@ pub(super) struct Descent {
 
 impl Descent {
     pub fn add_roots(&mut self, node: NodeId, roots: &[Root]) {
-        for &Root { partition, hash, keys } in roots {
+        for &root in roots {
+            let Root { partition, hash, keys, .. } = root;
+            if keys >= self.size(partition) {
+                self.fullest.insert(partition, (node, root));
+            }
             self.sizes.entry(partition).or_default().insert(node, keys);
             self.hashes.entry((partition, 0)).or_default().insert(node, hash);
         }
@@ -121,6 +127,11 @@ impl Descent {
     /// Returns the most keys that a node stores of a partition.
     pub fn size(&self, partition: PartitionId) -> u32 {
         self.sizes.get(&partition).and_then(|sizes| sizes.values().copied().max()).unwrap_or(0)
+    }
+
+    /// Returns the node whose keys [`Descent::size`] counts, and how many of those are deleted.
+    pub fn fullest(&self, partition: PartitionId) -> Option<(NodeId, u32)> {
+        self.fullest.get(&partition).map(|(node, root)| (*node, root.deleted))
     }
 
     pub fn deficit(&self, partition: PartitionId, node: NodeId) -> u32 {

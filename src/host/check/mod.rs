@@ -50,8 +50,6 @@ pub enum Absence {
     Erased,
     /// It runs, but with a release or settings that keep it from connecting.
     Incompatible,
-    /// It was removed, and keeps its data out of the ring.
-    Withholding,
 }
 
 #[derive(Debug, Default)]

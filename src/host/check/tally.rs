@@ -17,6 +17,7 @@ const RANGES: usize = 128;
 #[derive(Default)]
 pub(super) struct Tally {
     pub keys: KeyCounts,
+    pub deleted_keys: u32,
     pub ranges: Vec<KeyCounts>,
     /// The keys that were examined one by one.
     pub marks: Vec<KeyMark>,
@@ -39,10 +40,18 @@ impl Check {
         let mut tally = Tally { ranges: vec![KeyCounts::default(); RANGES], ..Tally::default() };
         let known = self.known_states();
         let mut examined = BTreeMap::<PartitionId, u32>::new();
+        let mut examined_deleted = BTreeMap::<PartitionId, u32>::new();
         for (key, copies) in &self.keys {
             let partition = self.ring().partition_of(key.position());
             *examined.entry(partition).or_default() += u32::from(copies.has_role(Role::Replica));
+            if self.descent.fullest(partition).is_some_and(|(node, _)| copies.is_deleted_on(node)) {
+                *examined_deleted.entry(partition).or_default() += 1;
+            }
             let found = copies.exists().then(|| self.examine(key, copies, &mut tally));
+            if copies.is_deleted() && !known.contains_key(key) {
+                tally.deleted_keys += 1;
+                continue;
+            }
             let Some(state) = known.get(key).copied().or(found) else { continue };
             let angle = key.position().turn();
             tally.count(angle, state, 1);
@@ -51,11 +60,10 @@ impl Check {
         }
         for partition in self.ring().partitions() {
             let examined = examined.get(&partition).copied().unwrap_or(0);
-            self.count_rest(
-                partition,
-                self.descent.size(partition).saturating_sub(examined),
-                &mut tally,
-            );
+            let rest = self.descent.size(partition).saturating_sub(examined);
+            let deleted = self.descent.fullest(partition).map_or(0, |(_, deleted)| deleted);
+            let deleted = deleted.saturating_sub(*examined_deleted.entry(partition).or_default());
+            self.count_rest(partition, rest, deleted.min(rest), &mut tally);
         }
         tally
     }
@@ -85,8 +93,9 @@ impl Check {
         }
     }
 
-    /// Counts the keys of a partition that were not examined one by one.
-    fn count_rest(&self, partition: PartitionId, mut keys: u32, tally: &mut Tally) {
+    /// Counts the keys of a partition that were not examined one by one, of which some are `deleted`.
+    fn count_rest(&self, partition: PartitionId, all: u32, deleted: u32, tally: &mut Tally) {
+        let mut keys = all - deleted;
         let range = self.ring().range(partition);
         let angle = (range.last().turn() - range.share() / 2.0 + 1.0) % 1.0;
         let replicas = self.ring().homes(partition).iter().copied();
@@ -96,9 +105,9 @@ impl Check {
             let deficit = |node| self.descent.deficit(partition, node);
             present.iter().for_each(|&node| *tally.lacks.entry(node).or_default() += deficit(node));
             let short =
-                present.iter().map(|&node| deficit(node)).max().unwrap_or(0).max(1).min(keys);
-            tally.count(angle, KeyState::UnderReplicated, short);
-            keys -= short;
+                present.iter().map(|&node| deficit(node)).max().unwrap_or(0).max(1).min(all);
+            tally.count(angle, KeyState::UnderReplicated, short.min(keys));
+            keys -= short.min(keys);
             let is_stuck = present.iter().all(|&it| !self.compares(it)) && !self.ring().is_moving();
             let has_hints = self.layout().has_handoff && self.hint_groups().next().is_some();
             tally.need_anti_entropy += if is_stuck && !has_hints { short } else { 0 };
@@ -108,6 +117,7 @@ impl Check {
             let is_whole = present.len() >= self.layout().view.n();
             let state = if is_whole { KeyState::Replicated } else { KeyState::UnderReplicated };
             tally.count(angle, state, keys);
+            tally.deleted_keys += deleted;
         }
     }
 
@@ -164,9 +174,7 @@ impl Check {
     pub(super) fn may_hide_data(&self, node: NodeId) -> bool {
         match self.nodes.get(&node).and_then(|witness| witness.absence.as_ref()) {
             Some((Absence::Down, _)) => true,
-            Some((Absence::Silent | Absence::Incompatible | Absence::Withholding, _)) => {
-                self.is_required(node)
-            }
+            Some((Absence::Silent | Absence::Incompatible, _)) => self.is_required(node),
             Some((Absence::Erased, _)) | None => false,
         }
     }

@@ -64,13 +64,14 @@ impl Host {
     /// Tells the node when it has run out of room, or has room again.
     pub(super) fn update_fullness(&mut self, now: Now) {
         let (was_full, limit) = (self.is_full(), self.start.kept_bytes_max);
+        let deleting_helps = self.keeping.is_half_freeable();
         self.fullness = if self.commit.is_suspended() {
             Some(Fullness::NoSpace)
         } else if self.is_disk_full {
-            Some(Fullness::LowSpace)
+            Some(Fullness::LowSpace { deleting_helps })
         } else {
             let mib = u32::try_from(limit.div_ceil(1 << 20)).unwrap_or(u32::MAX);
-            (self.keeping.held_bytes() >= limit).then_some(Fullness::Limit { mib })
+            (self.keeping.held_bytes() >= limit).then_some(Fullness::Limit { mib, deleting_helps })
         };
         if self.is_full() != was_full {
             self.handle(now, Input::Disk { is_full: !was_full });

@@ -70,19 +70,6 @@ impl Host {
             && self.view().membership().sole_founder().is_some()
     }
 
-    /// Returns whether the node keeps data that could bring deleted keys back, because it was
-    /// removed, and has been no replica for nearly `reap_after`. It has then handed over the
-    /// partitions whose replicas have all left, and can be stopped.
-    pub fn is_withholding(&self) -> bool {
-        self.node.is_withholding()
-    }
-
-    /// Makes a removed node hand over all its data, however late it has returned. Keys that were
-    /// deleted in its absence may come back.
-    pub fn hand_over_all(&mut self) {
-        self.node.hand_over_all();
-    }
-
     /// See [`crate::Node::take_passes`].
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
     pub(crate) fn take_passes(&mut self) -> Vec<Passes> {

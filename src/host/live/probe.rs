@@ -99,6 +99,7 @@ impl Host {
         });
         NodeState {
             keys: store.len() as u32,
+            deleted: store.deleted() as u32,
             strays: strays.filter_map(|it| store.partition(it)).map(|it| it.len() as u32).sum(),
             is_full: self.is_full() || store.len() >= self.node.records_max(),
             is_refilling: node.is_refilling(),
@@ -118,6 +119,7 @@ impl Host {
             partition,
             hash: self.node.merkle_hash(partition, 0),
             keys: keys as u32,
+            deleted: self.view().store().deleted_in(partition) as u32,
         };
         sizes.into_iter().map(root).collect()
     }
@@ -138,10 +140,8 @@ impl Host {
     fn list_key(&self, list: &mut List, key: &Key) -> bool {
         let node = self.view();
         let replica = node.store().get(node.ring().partition_of(key.position()), key);
-        let own =
-            [(Role::Replica, replica), (Role::Collected, self.keeping.stored().graves.get(key))];
         let hints = node.hints().targets().map(|(to, hints)| (Role::HintFor(to), hints.get(key)));
-        let mut copies = own.into_iter().chain(hints);
+        let mut copies = [(Role::Replica, replica)].into_iter().chain(hints);
         copies.all(|(role, record)| record.is_none_or(|record| list.add(key, role, record)))
     }
 }

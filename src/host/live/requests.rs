@@ -52,7 +52,8 @@ impl Host {
         self.request_within(now, op, Span::ZERO)
     }
 
-    /// Like [`Host::request`]. The node waits for `timeout`, if that exceeds the ring's.
+    /// Like [`Host::request`]. The node waits for `timeout`, if that exceeds the ring's. A read
+    /// also ends at a shorter one, unless that is zero.
     pub(crate) fn request_within(&mut self, now: Now, op: Op, timeout: Span) -> u64 {
         let request = self.next_request;
         self.next_request += 1;
@@ -64,13 +65,14 @@ impl Host {
             self.refuse(request, FailureReason::Overloaded);
         } else {
             match &op {
-                Op::Get { key, r } => {
+                Op::Get { key, r } | Op::GetTrustingFallbacks { key, r } => {
                     self.track(request, Pending::Read(key.clone(), self.skipped_replicas(key, *r)));
                 }
                 Op::Put(put) => self.track(request, Pending::Write(put.key.clone())),
                 Op::View => {}
             }
-            if timeout > self.start.config.request_timeout {
+            let ends_early = timeout > Span::ZERO && !matches!(op, Op::Put(_));
+            if ends_early || timeout > self.start.config.request_timeout {
                 let origin = Origin::Client { client: DRIVER, request };
                 self.node.extend_deadline(origin, now.monotonic + timeout);
             }
@@ -138,12 +140,22 @@ impl Host {
         suspected().filter(|node| self.requests.congested.contains(node)).collect()
     }
 
-    /// Replaces a "not found" that proves nothing (D33), and returns the cause of a failure.
+    /// Hides the tombstones beside a value (D11), replaces a "not found" that proves nothing (D33),
+    /// and returns the cause of a failure.
     fn review(&mut self, reply: &mut ClientReply) -> Option<FailureCause> {
+        if let Reply::Got { siblings: Some(all), context } = &*reply.reply
+            && let Some(values) = all.without_tombstones()
+        {
+            reply.reply = Reply::Got { siblings: Some(values), context: context.clone() }.into();
+        }
         match (self.requests.pending.remove(&reply.request)?, &*reply.reply) {
             (Pending::Refused(cause), _) => Some(cause),
             (Pending::Write(key), Reply::Failed(failure)) => self.cause_of_write(key, failure),
-            (Pending::Read(key, skipped), Reply::Got { siblings: None, .. }) => {
+            (
+                Pending::Read(key, skipped),
+                Reply::Got { siblings: None, .. }
+                | Reply::Failed(Failure { reason: FailureReason::NoPrimary, .. }),
+            ) => {
                 let conflicts = self.conflicts_hiding(self.replicas_of(&key));
                 let (reason, cause) = if let Some(cause) = self.cut_off() {
                     (FailureReason::TooFewHealthy, cause)

@@ -238,7 +238,7 @@ fn who_holds_a_hint_of_the_key_or_works_on_it_or_knows_another_ring_buries_nothi
 #[test]
 fn a_node_asks_about_no_more_tombstones_at_once_than_its_limit_and_about_the_others_later() {
     let limits = Limits { burials_max: 1, due_max: 1, ..Limits::default() };
-    let reap_after = Span::from_ms(1_000);
+    let reap_after = Some(Span::from_ms(1_000));
     let mut bench = Bench::with(A, Config { limits, reap_after, ..Config::default() });
     let keys = keys_at(A);
     for key in &keys {

@@ -102,6 +102,27 @@ fn throttled(profile: Profile) -> Bench {
     bench
 }
 
+/// Lets D leave while it has a hint that is never accepted. Returns how many partitions it keeps.
+fn replicas_after_leaving_with_a_hint(change: fn(&mut Config)) -> usize {
+    let mut bench = production(D, change);
+    assert!(bench.node.store_hint(C, &key_at(A), &version(1), &mut bench.out));
+    bench.input(Input::Admin(Admin::Leave { node: D }));
+    let mut sent = std::mem::take(&mut bench.out.sends);
+    while let Some((to, message)) = sent.pop() {
+        if let Message::Offer { request, .. } = message {
+            bench.receive(to, Message::Confirm { request, accepted: true });
+            sent.append(&mut bench.out.sends);
+        }
+    }
+    let ring = bench.node.ring();
+    ring.partitions().filter(|&partition| ring.is_home(partition, D)).count()
+}
+
+#[test]
+fn without_handoff_a_hint_does_not_keep_a_leaving_node() {
+    assert_eq!(replicas_after_leaving_with_a_hint(|config| config.hinted_handoff = false), 0);
+}
+
 effects! {
     AdaptTimeouts: fn a_slow_replica_gets_more_time() {
         let mut bench = production(A, |_| {});
@@ -151,6 +172,10 @@ effects! {
         [A, B, C, E].into_iter().for_each(|node| bench.input(Input::Admin(Admin::Leave { node })));
         bench.pass(12_000);
         !bench.node.is_home_of(&key_at(A))
+    }
+
+    KeepLastPartition: fn a_leaving_node_with_a_hint_remains_a_replica() {
+        replicas_after_leaving_with_a_hint(|_| {}) == 1
     }
 
     BalanceReplicas: fn an_uneven_ring_is_balanced() {

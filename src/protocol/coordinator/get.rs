@@ -22,13 +22,25 @@ pub struct GetOp {
     answers: SmallVec<[(NodeId, Held); 4]>,
     /// Fallback nodes whose "not found" does not count yet.
     postponed: Vec<NodeId>,
+    /// Replicas whose empty responses count toward R although they are refilling.
+    pub(crate) refilling: Vec<NodeId>,
+    /// Whether the client accepts "not found" from fallback nodes alone.
+    pub(crate) trusts_fallbacks: bool,
     /// The reply, while blocking read repair holds it back.
     pub(crate) write_back: Option<Box<WriteBack>>,
 }
 
 impl GetOp {
     pub fn new(tally: Tally) -> GetOp {
-        GetOp { tally, merged: None, answers: SmallVec::new(), postponed: vec![], write_back: None }
+        GetOp {
+            tally,
+            merged: None,
+            answers: SmallVec::new(),
+            postponed: Vec::new(),
+            refilling: Vec::new(),
+            trusts_fallbacks: false,
+            write_back: None,
+        }
     }
 
     pub fn on_answer(&mut self, node: NodeId, held: Held) -> Option<(Replica, Progress)> {
@@ -41,6 +53,15 @@ impl GetOp {
         }
         self.answers.push((node, held));
         Some(answered)
+    }
+
+    pub(crate) fn has_value(&self) -> bool {
+        self.merged.as_ref().is_some_and(|record| !record.is_deleted())
+    }
+
+    /// Returns whether the read has R responses, but has not replied.
+    pub(crate) fn is_undecided(&self) -> bool {
+        !self.tally.is_client_told() && self.tally.answered() >= self.tally.need()
     }
 
     /// Returns whether no node has returned the key yet, but a primary replica still may.

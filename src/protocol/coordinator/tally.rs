@@ -76,6 +76,19 @@ impl Tally {
         self.is_client_told
     }
 
+    /// Says whether the client has been told, where that is later than at the needed answers.
+    pub(crate) fn set_client_told(&mut self, is_told: bool) {
+        self.is_client_told = is_told;
+    }
+
+    /// Counts the primary replicas that have answered, except for the `ignored`.
+    pub(crate) fn answered_primaries(&self, ignored: &[NodeId]) -> usize {
+        let answered = self.asked.iter().filter(|(_, standing)| *standing == Standing::Answered);
+        let is_counted =
+            |one: &Replica| one.stands_in_for.is_none() && !ignored.contains(&one.node);
+        answered.filter(|(one, _)| is_counted(one)).count()
+    }
+
     /// One more node is asked, in place of one that is silent or refused.
     pub fn ask(&mut self, replica: Replica) {
         self.asked.push((replica, Standing::Waiting));

@@ -74,9 +74,22 @@ impl Situation {
                 && usable + common(pending, &self.suspected) == pending.len()
                 && reached + usable >= self.need;
         }
+        if self.is_read && config.follows(Rule::AwaitSlowReplicas) && !self.knows_absence(reached) {
+            return false;
+        }
         match config.quorum.counts_stand_ins() {
             true => reached + self.fallbacks_in_time(config) >= self.need,
             false => reached >= self.primaries_needed(config),
+        }
+    }
+
+    /// Returns whether a read that has `reached` so many primaries could say "not found" (D33). If
+    /// one is silent, that is decided at the timeout, which leaves no time for a blocking repair.
+    fn knows_absence(&self, reached: usize) -> bool {
+        let primaries = &self.placement.primaries;
+        match reached + common(primaries, &self.suspected) == primaries.len() {
+            true => reached > 0,
+            false => reached >= self.need && !self.is_repair_blocking,
         }
     }
 

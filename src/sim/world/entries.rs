@@ -205,7 +205,7 @@ impl World {
     fn asks_elsewhere(&mut self, request: u64, choice: Choice, cause: u64) -> bool {
         let Choice { client, op, tries, .. } = choice;
         let (key, wish) = match &op {
-            Op::Get { key, .. } => (key.clone(), Wish::Read),
+            Op::Get { key, .. } | Op::GetTrustingFallbacks { key, .. } => (key.clone(), Wish::Read),
             Op::Put(put) => (put.key.clone(), Wish::Write(put.reader)),
             Op::View => return false,
         };

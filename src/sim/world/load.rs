@@ -131,7 +131,10 @@ impl World {
         let op = match kind {
             OpKind::Get => {
                 self.observe_read(number, &name);
-                Op::Get { key: name.clone(), r: None }
+                match self.loads.all[index].plan.is_cart {
+                    true => Op::GetTrustingFallbacks { key: name.clone(), r: None },
+                    false => Op::Get { key: name.clone(), r: None },
+                }
             }
             OpKind::Put | OpKind::Delete => {
                 let content = match kind {
@@ -190,7 +193,7 @@ impl World {
         }
         let config = &self.setup.config;
         let (key, need, value) = match op {
-            Op::Get { key, .. } => (key, config.r, None),
+            Op::Get { key, .. } | Op::GetTrustingFallbacks { key, .. } => (key, config.r, None),
             Op::Put(put) => (&put.key, config.w, Some(put.content.value.to_vec())),
             // A poll, which is no operation.
             Op::View => return self.note(None, || What::Asked { op: number }),

@@ -122,9 +122,7 @@ impl HealthCheck {
     pub fn on_absence(
         &mut self,
         node: u32,
-        #[wasm_bindgen(
-            unchecked_param_type = "'silent' | 'down' | 'erased' | 'incompatible' | 'withholding'"
-        )]
+        #[wasm_bindgen(unchecked_param_type = "'silent' | 'down' | 'erased' | 'incompatible'")]
         kind: &str,
         problem: String,
     ) {
@@ -132,7 +130,6 @@ impl HealthCheck {
             "down" => Absence::Down,
             "erased" => Absence::Erased,
             "incompatible" => Absence::Incompatible,
-            "withholding" => Absence::Withholding,
             _ => Absence::Silent,
         };
         self.0.on_absence(NodeId(node), absence, problem);

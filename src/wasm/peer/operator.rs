@@ -43,18 +43,6 @@ impl Peer {
         self.host.set_limits(siblings, records, hints);
     }
 
-    /// Whether this removed node keeps its data, which could bring deleted keys back.
-    #[wasm_bindgen(js_name = isWithholding)]
-    pub fn is_withholding(&self) -> bool {
-        self.host.is_withholding()
-    }
-
-    /// Makes a removed node hand over all its data, however late it has returned.
-    #[wasm_bindgen(js_name = handOverAll)]
-    pub fn hand_over_all(&mut self) {
-        self.host.hand_over_all();
-    }
-
     /// Makes a founder admit no node for so long, unless a member of an existing ring contacts it.
     #[wasm_bindgen(js_name = deferJoins)]
     pub fn defer_joins(&mut self, ms: u32) {

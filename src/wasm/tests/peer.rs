@@ -92,13 +92,13 @@ fn two_peers_make_a_ring_and_a_put_through_one_is_got_through_the_other() {
     let mut pair = Pair::joined();
     assert!(pair.peers.iter().all(Peer::is_member));
     let metadata = r#"{ "content-type": "text/plain" }"#;
-    let put = pair.peers[0].put(b"k", b"milk", metadata, "", 0).expect("it is a put");
+    let put = pair.peers[0].put(b"k", b"milk", metadata, "", 0, None).expect("it is a put");
     let replies = pair.settle();
     let (_, reply) = replies.iter().find(|(at, _)| *at == 0).expect("the put is answered");
     assert_eq!(number(reply, "request"), put);
     assert_eq!(field(reply, "outcome"), "put");
     let context = field(reply, "context").as_string().expect("it is text");
-    pair.peers[1].get(b"k", 0);
+    pair.peers[1].get(b"k", 0, None, None);
     let replies = pair.settle();
     let (_, reply) = replies.iter().find(|(at, _)| *at == 1).expect("the get is answered");
     let versions = Array::from(&field(reply, "versions"));
@@ -106,10 +106,13 @@ fn two_peers_make_a_ring_and_a_put_through_one_is_got_through_the_other() {
     let version = versions.get(0);
     assert_eq!(Uint8Array::from(field(&version, "value")).to_vec(), b"milk");
     assert_eq!(field(&field(&version, "metadata"), "content-type"), "text/plain");
-    assert!(pair.peers[1].put(b"other", b"x", "", &context, 0).is_err(), "another key's context");
-    assert!(pair.peers[1].delete(b"k", &context, 0).is_ok());
+    assert!(
+        pair.peers[1].put(b"other", b"x", "", &context, 0, None).is_err(),
+        "another key's context"
+    );
+    assert!(pair.peers[1].delete(b"k", &context, 0, None).is_ok());
     pair.settle();
-    pair.peers[0].get(b"k", 0);
+    pair.peers[0].get(b"k", 0, None, None);
     let replies = pair.settle();
     let (_, reply) = replies.iter().find(|(at, _)| *at == 0).expect("the get is answered");
     assert_eq!(Array::from(&field(reply, "versions")).length(), 0, "a tombstone is not found");
@@ -119,7 +122,7 @@ fn two_peers_make_a_ring_and_a_put_through_one_is_got_through_the_other() {
 #[test]
 fn a_peer_comes_back_from_its_journal_with_what_it_had_acknowledged() {
     let mut pair = Pair::joined();
-    pair.peers[1].put(b"k", b"milk", "", "", 0).expect("it is a put");
+    pair.peers[1].put(b"k", b"milk", "", "", 0, None).expect("it is a put");
     pair.settle();
     let mut torn = pair.journals[1].clone();
     torn.extend_from_slice(&[1, 2, 3]);
@@ -128,7 +131,7 @@ fn a_peer_comes_back_from_its_journal_with_what_it_had_acknowledged() {
     assert!(back.is_member());
     pair.peers[1] = back;
     pair.settle();
-    pair.peers[1].get(b"k", 0);
+    pair.peers[1].get(b"k", 0, None, None);
     let replies = pair.settle();
     let (_, reply) = replies.iter().find(|(at, _)| *at == 1).expect("the get is answered");
     assert_eq!(Array::from(&field(reply, "versions")).length(), 1);
@@ -140,8 +143,8 @@ fn bad_options_journals_metadata_and_secrets_are_refused() {
     assert!(Peer::new(&options("A B", true), &[]).is_err());
     assert!(Peer::new(&options("A", true), b"GIF89a").is_err());
     let mut one = peer("A", true, &[]);
-    assert!(one.put(b"k", b"v", "[1]", "", 0).is_err());
-    assert!(one.put(b"k", b"v", "", "nonsense", 0).is_err());
+    assert!(one.put(b"k", b"v", "[1]", "", 0, None).is_err());
+    assert!(one.put(b"k", b"v", "", "nonsense", 0, None).is_err());
     assert!(one.admits(SECRET) && !one.admits("") && !one.admits(&"0".repeat(32)));
     assert!(one.greet(&one.hello()).is_err(), "it is itself");
     one.receive(b"nonsense");

@@ -8,6 +8,7 @@ mod journal;
 mod membership;
 mod merkle;
 mod placement;
+mod pruned_merges;
 mod siblings;
 mod told;
 mod versionings;

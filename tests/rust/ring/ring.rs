@@ -121,14 +121,15 @@ impl Ring {
         metadata: &str,
         context: &str,
     ) -> Reply {
-        let put =
-            |peer: &mut Peer| peer.put(key.as_bytes(), value.as_bytes(), metadata, context, 0);
+        let put = |peer: &mut Peer| {
+            peer.put(key.as_bytes(), value.as_bytes(), metadata, context, 0, None)
+        };
         self.request(via, |peer| or_panic(put(peer))).await
     }
 
     /// Sends a get to a node, and returns its reply.
     pub async fn get(&mut self, via: char, key: &str) -> Reply {
-        self.request(via, |peer| peer.get(key.as_bytes(), 0)).await
+        self.request(via, |peer| peer.get(key.as_bytes(), 0, None, None)).await
     }
 
     pub fn state(&self, name: char) -> State {

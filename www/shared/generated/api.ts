@@ -266,7 +266,7 @@ export interface FailedOp {
     at_ms: number;
 }
 
-export type FailureReason = "too few healthy" | "overloaded" | "too many siblings" | "disk full" | "bad quorum" | "too large" | "not a member" | "timeout";
+export type FailureReason = "too few healthy" | "overloaded" | "too many siblings" | "disk full" | "bad quorum" | "too large" | "not a member" | "no primary" | "timeout";
 
 export interface Fault {
     kind: string;
@@ -313,6 +313,10 @@ export interface FullNode {
      * The storage limit, if that is the cause.
      */
     limit_mib: number | null;
+    /**
+     * Whether deleting its keys would free at least half of what it stores.
+     */
+    deleting_helps: boolean;
 }
 
 /**
@@ -1077,6 +1081,7 @@ export interface NodeCheck {
      */
     problem: string | null;
     keys: number;
+    deleted_keys: number;
     /**
      * The keys of which it is a replica, and lacks a version.
      */
@@ -1145,6 +1150,7 @@ export interface NodeReport {
     membership: Membership;
     is_refilling: boolean;
     keys: number;
+    deleted_keys: number;
     hints: number;
     /**
      * Client requests since the node started.
@@ -1775,9 +1781,13 @@ export interface RingCheck {
     n: number;
     members: number;
     /**
-     * Deleted keys count until their tombstones are garbage-collected.
+     * The keys that have a value.
      */
     keys: KeyCounts;
+    /**
+     * The keys that have only tombstones.
+     */
+    deleted_keys: number;
     /**
      * The hinted replicas that were there when the check began, and when it ended.
      */
@@ -1808,10 +1818,6 @@ export interface RingCheck {
      * Null without zones.
      */
     zone_loss: ZoneLoss | null;
-    /**
-     * The removed nodes whose data could bring deleted keys back. The check ignores that data.
-     */
-    withholding: string[];
 }
 
 export interface RingHealth {
@@ -1963,9 +1969,13 @@ export interface RingStatus {
     node: string;
     membership: Membership;
     /**
-     * Stored keys, tombstones included.
+     * The stored keys that have a value.
      */
     keys: number;
+    /**
+     * The stored keys that have only tombstones.
+     */
+    deleted_keys: number;
     hints: number;
     is_refilling: boolean;
     /**
@@ -2047,7 +2057,10 @@ export interface RunSettings {
     request_timeout_ms: number;
     replica_timeout_ms: number;
     suspect_after_ms: number;
-    reap_after_ms: number;
+    /**
+     * Null if tombstones are kept for good.
+     */
+    reap_after_ms: number | null;
     suspect_phi: number | null;
     write_buffer: number;
     write_buffer_flush_ms: number;
@@ -2351,10 +2364,6 @@ export interface StatusDetails {
      * Why the ring refuses or ignores the zone that this node was started with.
      */
     zone_error: string | null;
-    /**
-     * Whether this removed node keeps its data, which could bring deleted keys back.
-     */
-    is_withholding: boolean;
 }
 
 export interface StoredHint {

@@ -8,6 +8,8 @@ export const VALUE_BYTES_MAX = 1_048_576;
 export const SIBLINGS_MAX = 256;
 /** The most entries of a vector clock. */
 export const CLOCK_ENTRIES_MAX = 256;
+/** The most entries of the history that a dotted record keeps beside its versions. */
+export const HISTORY_ENTRIES_MAX = 3_072;
 /** The largest N, and so the largest R and W. */
 export const REPLICAS_MAX = 16;
 /** The largest frame or packet: a value with its key, clocks and metadata, and some room. */

@@ -6,7 +6,7 @@ use crate::data::partitioning::Partitioning;
 use crate::data::version::Versioning;
 use crate::host::journal;
 use crate::host::{Founding, Refused, Start};
-use crate::protocol::config::{Config, QuorumRule};
+use crate::protocol::config::{Config, Profile, QuorumRule};
 use crate::wire::Secret;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
@@ -21,7 +21,15 @@ fn start(name: &str, Replication { n, r, w }: Replication, modes: Modes) -> Star
         secret: Secret::new([7; 16]),
         name: name.into(),
         address: String::new(),
-        config: Rc::new(Config { n, r, w, versioning, quorum, read_repair, ..Config::default() }),
+        config: Rc::new(Config {
+            n,
+            r,
+            w,
+            versioning,
+            quorum,
+            read_repair,
+            ..Profile::Production.config()
+        }),
         partitioning: Partitioning::Equal { partitions: 128 },
         founding: Founding::Found,
         kept_bytes_max: 1 << 20,

@@ -32,6 +32,11 @@ pub fn json(profile: Profile, seed: u64) -> String {
     rush::add_load_shedding(seed, &mut scenario);
     if profile == Profile::Production {
         scenario["config"]["profile"] = "production".into();
+        if let Some(config) = scenario["config"].as_object_mut()
+            && is(&mut stream(seed, "kept tombstones"), 2)
+        {
+            config.remove("reap_after_ms");
+        }
     }
     if let Some(script) = scenario["script"].as_array_mut() {
         add_reconnections(seed, script);

@@ -1,4 +1,4 @@
-//! Keeps slow replicas from turning a stored key into "not found" (D33).
+//! Lets a read say "not found" only when it knows (D33).
 //!
 //! ```text
 //!   coordinator      slow replica     fallback node
@@ -9,7 +9,17 @@
 //!        │◀────── Fetched ─│                │   both count toward R
 //! ```
 //!
-//! If the replica has not responded by the deadline, the read fails, and names it.
+//! A read that has R responses but no value waits for every primary replica that it has asked,
+//! because the others may have been restored from old copies. Then it decides:
+//!
+//! | primary replicas that responded | reply |
+//! |---|---|
+//! | all that were asked, and at least one | "not found" |
+//! | R that are not refilling, at the timeout | "not found" |
+//! | fewer, at the timeout | a timeout that names the silent ones |
+//! | none, and none is awaited | [`FailureReason::NoPrimary`] |
+//!
+//! A read that trusts fallback nodes says "not found" in all these cases.
 
 use std::collections::VecDeque;
 
@@ -17,9 +27,10 @@ use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
 use crate::data::version::Record;
 use crate::node::Node;
+use crate::node::quorum::refuse;
 use crate::protocol::coordinator::get::GetOp;
 use crate::protocol::coordinator::table::{Kind, Running};
-use crate::protocol::message::{Origin, Outbox};
+use crate::protocol::message::{FailureReason, Origin, Outbox};
 use crate::protocol::profile::Rule;
 
 /// The most failed reads whose causes are remembered: as many as a host has pending requests.
@@ -31,7 +42,7 @@ const SLOW_FOR: Span = Span::from_ms(60_000);
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct SlowReads {
-    /// The latest reads that failed without a version, with the replicas that did not respond.
+    /// The latest reads that failed without a value, with the replicas that did not respond.
     failures: VecDeque<(Origin, Vec<NodeId>)>,
     /// The nodes behind slow links, and until when they count as such.
     slow_nodes: Vec<(NodeId, Instant)>,
@@ -45,19 +56,48 @@ impl Node {
             && self.read_op(sequence).is_some_and(|op| op.postpone(node))
     }
 
-    /// Counts the postponed responses, if no primary replica can make a difference any more.
+    /// Decides a read without a value, if no primary replica can make a difference any more.
     #[inline]
-    pub(super) fn count_postponed_if_settled(
+    pub(super) fn settle_not_found(&mut self, now: Instant, sequence: u32, out: &mut Outbox) {
+        if !self.config.follows(Rule::AwaitSlowReplicas) {
+            return;
+        }
+        if self.read_op(sequence).is_some_and(|op| !op.may_find_key()) {
+            self.count_postponed(now, sequence, out);
+        }
+        let Some(op) = self.read_op(sequence) else { return };
+        if !op.is_undecided() || op.tally.awaits_primary() {
+            return;
+        }
+        if op.trusts_fallbacks || op.tally.answered_primaries(&[]) > 0 {
+            self.answer_get(now, sequence, out);
+            self.finish_get(sequence, out);
+        } else if !op.tally.may_get_answer() {
+            // Until then, a fallback node may still return a hinted replica.
+            self.fail_without_primary(now, sequence, out);
+        }
+    }
+
+    /// Decides a read without a value at its timeout, unless it must fail as a timeout.
+    pub(super) fn settle_not_found_at_timeout(
         &mut self,
         now: Instant,
         sequence: u32,
         out: &mut Outbox,
     ) {
-        if self.config.follows(Rule::AwaitSlowReplicas)
-            && self.read_op(sequence).is_some_and(|op| !op.may_find_key())
-        {
-            self.count_postponed(now, sequence, out);
+        let Some(op) = self.read_op(sequence).filter(|op| op.is_undecided()) else { return };
+        if op.trusts_fallbacks || op.tally.answered_primaries(&op.refilling) >= op.tally.need() {
+            self.answer_get(now, sequence, out);
+            self.finish_get(sequence, out);
+        } else if !op.tally.awaits_primary() {
+            self.fail_without_primary(now, sequence, out);
         }
+    }
+
+    fn fail_without_primary(&mut self, now: Instant, sequence: u32, out: &mut Outbox) {
+        let Some(Running { origin, deadline, .. }) = self.requests.take(sequence) else { return };
+        self.watch_answer(now, origin, deadline, out);
+        refuse(origin, FailureReason::NoPrimary, 1, 0, out);
     }
 
     /// Counts the postponed responses toward R.
@@ -69,7 +109,10 @@ impl Node {
 
     /// Remembers the replicas that kept a read from deciding whether its key exists.
     pub(super) fn note_silent_replicas(&mut self, origin: Origin, op: &GetOp) {
-        if self.config.follows(Rule::AwaitSlowReplicas) && op.may_find_key() {
+        if self.config.follows(Rule::AwaitSlowReplicas)
+            && !op.has_value()
+            && op.tally.awaits_primary()
+        {
             let failures = &mut self.slow_reads.failures;
             failures.truncate(FAILURES_MAX - 1);
             failures.push_front((origin, op.tally.awaited_primaries().collect()));
