@@ -291,19 +291,26 @@ export class Oracle {
     const { members, moving_partitions } = peer.status();
     const view = members.map((one) => [one.name, one.membership, one.partitions]).join();
     const names = [...Object.keys(keys), ...hints.map(({ key }) => key)];
-    const replicas = new Map(names.map((key) => [key, peer.report(key, 0, '').key.replicas]));
+    const reports = new Map(names.map((key) => [key, peer.report(key, 0, '').key]));
     peer.free();
-    const isKept = ([key]) => moving_partitions === 0 && replicas.get(key).includes(id);
-    const tombstoneIn = ([key, versions]) =>
-      versions.some(({ deleted }) => deleted) ? (this.writes.tombstones.get(key) ?? []) : [];
-    const items = (records) =>
-      new Set([...itemsIn(JSON.stringify(records)), ...records.flatMap(tombstoneIn)]);
+    const isKept = ([key]) => moving_partitions === 0 && reports.get(key).replicas.includes(id);
+    const kept = Object.entries(keys).filter(isKept);
+    // Only a report shows a tombstone that stands beside a value.
+    const tombstoneOf = (key, counts) => {
+      const versions = reports.get(key).copies.flatMap((one) => (counts(one) ? one.versions : []));
+      const isStored = versions.some(({ version }) => version.deleted);
+      return isStored ? (this.writes.tombstones.get(key) ?? []) : [];
+    };
+    const tombstones = names.flatMap((key) => tombstoneOf(key, () => true));
+    const keptTombstones = kept.flatMap(([key]) =>
+      tombstoneOf(key, (one) => one.hint_for === null),
+    );
     const copies = {
-      all: items([...Object.entries(keys), ...hints.map(({ key, versions }) => [key, versions])]),
-      kept: items(Object.entries(keys).filter(isKept)),
+      all: new Set([...itemsIn(JSON.stringify([keys, hints])), ...tombstones]),
+      kept: new Set([...itemsIn(JSON.stringify(kept)), ...keptTombstones]),
       view,
       isMoving: moving_partitions > 0,
-      replicasOf: (key) => members.filter((one) => replicas.get(key).includes(one.id)),
+      replicasOf: (key) => members.filter((one) => reports.get(key).replicas.includes(one.id)),
     };
     this.#copies.set(bytes, copies);
     return copies;
