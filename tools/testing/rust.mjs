@@ -108,7 +108,7 @@ export async function doctests(args, exec) {
 }
 
 /**
- * Compares the crate's API with the last release, and the linearizability checker with Porcupine.
+ * Compares the linearizability checker with Porcupine.
  * @param {string[]} files
  * @param {string[]} args
  * @param {Exec} exec

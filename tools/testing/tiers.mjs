@@ -206,7 +206,6 @@ export const TIERS = {
     ],
     doctests: [],
     clippy: [],
-    reference: ['tests/rust/reference/signatures.rs'],
     'wasm-pack': ['tests/rust/ring/'],
   },
 

@@ -3,6 +3,7 @@
 mod availability;
 mod captions;
 mod commands;
+mod documented_api;
 mod durability;
 mod endurance;
 mod invariants;
