@@ -8,10 +8,11 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Parser, Subcommand, ValueEnum};
+use dynamo_playground::BadInput;
 use dynamo_playground::sim::experiment::runner::{self, Options};
 use dynamo_playground::sim::experiment::staleness::ENVIRONMENTS;
 use dynamo_playground::sim::report::{self, Report, Verdict};
-use dynamo_playground::sim::scenario::{BadInput, Scenario, bytes};
+use dynamo_playground::sim::scenario::{Scenario, bytes};
 use dynamo_playground::sim::world::World;
 use progress::Progress;
 

@@ -118,7 +118,7 @@
 //! native builds. On `wasm32`, each also installs a global allocator and a panic hook: disable the
 //! default features to use your own.
 
-// Released programs use these paths, but a new program needs only the items below.
+// The command and the test programs use these modules. They may change in any release.
 #[doc(hidden)]
 pub mod api;
 mod balancer;
@@ -171,16 +171,16 @@ pub use self::{
         ClientReply, Failure, FailureReason, Input, Message, Op, Outbox, Put, Recovered, Reply,
         Stored, Write,
     },
+    settings::bad_input::BadInput,
     sim::op::Outcome,
     sim::report::{Report, verdict},
-    sim::scenario::{BadInput, Scenario},
-    sim::setup::Setup,
+    sim::scenario::Scenario,
     sim::timeline::Timeline,
     sim::world::World,
     wire::{Hello, Secret},
 };
 
-/// The other types that appear in the signatures of this crate.
+/// Other types that appear in the signatures of this crate. They may change in any release.
 pub mod types {
     #[doc(inline)]
     pub use crate::{
@@ -188,7 +188,7 @@ pub mod types {
         base::hashed::{Hashed, Spot, Spread},
         base::histogram::Histogram,
         base::id::{PartitionId, RequestId},
-        base::map::{Map, Slot},
+        base::map::Map,
         base::pool::{FreeList, Pooled, Recycle},
         base::rng::{Probability, Rng},
         base::time::CoarseInstant,
@@ -200,6 +200,7 @@ pub mod types {
         data::store::{Found, HintStore, Hints, Records, Store},
         data::version::{Actor, Causality, Dot, Entry, Value},
         data::view::{BadView, Change, Entries, Home, Member, Status, Token},
+        describe::kind::MessageKind,
         host::{Counts, Page, ScanError, ScanQuery},
         node::NodeView,
         node::tables::NodeTable,
@@ -210,55 +211,21 @@ pub mod types {
             Replication, Suspicion, Wanted,
         },
         settings::json::Json,
-        sim::command::{Action, Entry as ScriptEntry},
         sim::counters::Counters,
         sim::disk::Health,
         sim::expect::{Ending, Figure, Predicate, Since, WhichOp},
-        sim::kind::MessageKind,
-        sim::latency::{Law, Mixture, Part},
         sim::load::stats::LoadStats,
-        sim::load::{LoadPlan, Pace},
         sim::log::{Hop, Log, LogEvent, Staleness, What},
         sim::machine::MachineState,
-        sim::network::{Cut, Loss, Network, NetworkChange},
-        sim::numbering::Numbering,
+        sim::network::{Cut, Loss, Network},
         sim::op::{Acknowledged, OpKind, OpRecord},
         sim::oracle::{Broken, Check, CheckClass},
         sim::report::Verdict,
         sim::schedule::Envelope,
-        sim::setup::{Beginning, Coordination, NodeSetup},
         sim::timeline::StepKind,
         sim::why::{About, Sentence, Why},
         sim::world::{Expected, LostMessage, TableSize},
         wire::journal::BadJournal,
         wire::{DecodeError, RingId},
     };
-
-    /// The commands of a scenario's script.
-    pub mod commands {
-        #[doc(inline)]
-        pub use crate::sim::verbs::{
-            Change, Command, Kind, Named,
-            acts::Acts,
-            backup::Backup,
-            chance::Chance,
-            clog::Clog,
-            crash::{Crash, DiskFate},
-            cut::Cut,
-            delete::Delete,
-            disk::Disk,
-            get::GetCommand,
-            heal::Heal,
-            join::JoinCommand,
-            leave::Leave,
-            message::{HandWord, OneMessage},
-            pause::Pause,
-            put::PutCommand,
-            restart::Restart,
-            resume::Resume,
-            skew::Skew,
-            slow::Slow,
-            workload::Workload,
-        };
-    }
 }

@@ -1,6 +1,5 @@
 //! A [`BTreeMap`] with a few extra methods.
 
-use std::borrow::Borrow;
 use std::collections::BTreeMap;
 use std::ops::{Bound, Deref, DerefMut};
 
@@ -37,37 +36,5 @@ impl<K: Ord, V> Map<K, V> {
     /// Returns the entries after `key` in order, or all entries if there is no key.
     pub fn after(&self, key: Option<&K>) -> impl Iterator<Item = (&K, &V)> + Clone {
         self.0.range((key.map_or(Bound::Unbounded, Bound::Excluded), Bound::Unbounded))
-    }
-}
-
-/// The rank of a key in a map, valid until the next insertion or removal.
-#[derive(Clone, Copy, Debug)]
-pub struct Slot(Option<usize>);
-
-impl Slot {
-    /// The slot of any key in an empty map.
-    pub const FIRST: Slot = Slot(None);
-}
-
-/// Access by [`Slot`], kept for programs written against 0.3. It takes linear time: prefer
-/// [`BTreeMap::entry`].
-impl<K: Ord, V> Map<K, V> {
-    pub fn find<Q: Ord + ?Sized>(&self, key: &Q) -> Slot
-    where
-        K: Borrow<Q>,
-    {
-        Slot(self.0.keys().position(|known| known.borrow() == key))
-    }
-
-    pub fn at(&self, slot: Slot) -> Option<&V> {
-        self.0.values().nth(slot.0?)
-    }
-
-    pub fn at_mut(&mut self, slot: Slot) -> Option<&mut V> {
-        self.0.values_mut().nth(slot.0?)
-    }
-
-    pub fn put(&mut self, _: Slot, key: K, value: V) -> Option<V> {
-        self.0.insert(key, value)
     }
 }

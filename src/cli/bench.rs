@@ -5,9 +5,9 @@ use std::time::{Duration, Instant as RealInstant};
 
 use clap::Args;
 use dynamo_playground::base::time::{Instant, Span};
+use dynamo_playground::settings::json::{Json, object};
 use dynamo_playground::sim::bench::{Counted, KEYS, Played, Workload};
 use dynamo_playground::sim::experiment::{Table, memory};
-use dynamo_playground::sim::json::{Json, object};
 
 use super::{BAD_INPUT, FAILED, say, write_all, written};
 

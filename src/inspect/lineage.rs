@@ -4,9 +4,9 @@
 use crate::api;
 use crate::base::blob::Key;
 use crate::data::version::{Causality, Version, Versioning};
+use crate::describe::versions;
 use crate::inspect::views::{Holder, holders};
 use crate::sim::op::{OpKind, OpRecord, Outcome};
-use crate::sim::report::describe;
 use crate::sim::world::World;
 
 /// Nobody follows more arrows; what was made before is counted.
@@ -39,7 +39,7 @@ pub fn lineage(world: &World, name: &str) -> api::Lineage {
             outcome: (&op.outcome).into(),
             via: via.map(str::to_owned),
             context: op.context_of.clone(),
-            version: [describe::version(world, version)],
+            version: [versions::version(world, version)],
             dot: format!("{}:{}", world.actor_name(version.dot.actor), version.dot.counter),
             covers: parents(world, made, &holders, at),
             holders: holding(&holders, version),

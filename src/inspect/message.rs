@@ -2,10 +2,10 @@
 
 use crate::api::{self, MessageState};
 use crate::data::version::Siblings;
+use crate::describe::kind::MessageKind;
+use crate::describe::versions::versions;
 use crate::protocol::message::Message;
-use crate::sim::grammar::word::Word as _;
-use crate::sim::kind::MessageKind;
-use crate::sim::report::describe::versions;
+use crate::settings::word::Word as _;
 use crate::sim::schedule::Envelope;
 use crate::sim::words;
 use crate::sim::world::World;
@@ -58,7 +58,7 @@ mod tests {
 
     use super::*;
     use crate::base::time::Instant;
-    use crate::sim::json::Json;
+    use crate::settings::json::Json;
     use crate::sim::scenario::Scenario;
 
     /// Two puts through A, 1 ms apart, and one line more.

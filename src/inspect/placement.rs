@@ -5,7 +5,7 @@ use crate::api;
 use crate::base::blob::Position;
 use crate::base::id::NodeId;
 use crate::data::ring::Ring;
-use crate::sim::json::object;
+use crate::settings::json::object;
 use crate::sim::plan::planned_view;
 use crate::sim::timeline::Timeline;
 use crate::sim::world::World;

@@ -120,7 +120,7 @@ mod tests {
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
     use super::*;
-    use crate::sim::json::Json;
+    use crate::settings::json::Json;
     use crate::sim::scenario::Scenario;
 
     fn told(script: &str, ms: f64, name: &str) -> Json {

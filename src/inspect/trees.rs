@@ -6,8 +6,8 @@ use crate::base::blob::Key;
 use crate::base::id::{NodeId, PartitionId};
 use crate::data::merkle::{NO_LEAVES, Trees, add_leaves, below, hangs_on};
 use crate::data::store::Records;
+use crate::describe::versions::versions;
 use crate::inspect::views::text;
-use crate::sim::report::describe::versions;
 use crate::sim::world::World;
 
 /// Nobody reads more keys of one leaf.

@@ -7,6 +7,8 @@ use crate::base::time::Instant;
 use crate::data::ring::Skip;
 use crate::data::version::{Causality, Siblings, Version, Versioning};
 use crate::data::view::{Change, Status};
+use crate::describe::notice::{Names, Told};
+use crate::describe::versions::{ends, versions};
 use crate::protocol::admission::{Admission, SLICES};
 use crate::protocol::config::QuorumRule;
 use crate::protocol::coordinator::quorum::first_healthy;
@@ -15,12 +17,12 @@ use crate::sim::disk::Health;
 use crate::sim::faults::Fault;
 use crate::sim::log::{LogEvent, What};
 use crate::sim::op::{Acknowledged, OpKind, OpRecord, Outcome};
-use crate::sim::report::describe::{ends, failure, phis, versions};
+use crate::sim::report::describe::{failure, phis};
 use crate::sim::setup::NodeSetup;
 use crate::sim::setup::Setup;
 use crate::sim::timeline::beats::{Beat, Subject};
 use crate::sim::why::{Sentence, Why};
-use crate::sim::words::{self, Names, Told};
+use crate::sim::words;
 use crate::sim::world::World;
 
 /// How many operations the page lists.

@@ -1,7 +1,7 @@
 //! L4: the JSON in which simulated and real rings are configured, and the errors that it can have.
 //!
 //! `text` parses it, `form` gives it types, and `config` turns those into a node's settings. The
-//! scenario format builds on the same parts, and `sim` re-exports them under their released paths.
+//! scenario format builds on the same parts.
 
 pub mod bad_input;
 pub mod config;

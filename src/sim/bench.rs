@@ -6,9 +6,10 @@
 use std::rc::Rc;
 
 use crate::base::time::{Instant, Span};
+use crate::settings::bad_input::BadInput;
 use crate::sim::command::Action;
 use crate::sim::load::LoadPlan;
-use crate::sim::scenario::{BadInput, Scenario};
+use crate::sim::scenario::Scenario;
 use crate::sim::setup::Setup;
 use crate::sim::verbs::{Command, workload};
 use crate::sim::world::World;

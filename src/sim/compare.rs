@@ -2,8 +2,10 @@
 
 use crate::api::EventKind;
 use crate::base::time::Instant;
-use crate::sim::scenario::{BadInput, Scenario};
-use crate::sim::words::{Told, tell};
+use crate::describe::notice::Told;
+use crate::settings::bad_input::BadInput;
+use crate::sim::scenario::Scenario;
+use crate::sim::words::tell;
 use crate::sim::world::World;
 
 /// Two worlds at one moment, and where they parted.

@@ -16,7 +16,7 @@ use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::{Instant, Span};
 use crate::data::version::Record;
 use crate::protocol::message::{ClientReply, Durability, Message, Outbox, Stored, Write};
-use crate::sim::grammar::word::words;
+use crate::settings::word::words;
 
 /// What is durable, and what is not yet.
 #[derive(Clone, Debug, Default)]

@@ -4,8 +4,8 @@
 //! opened as a scenario like any other.
 
 use crate::base::time::{Instant, Span};
-use crate::sim::grammar::bad_input::plain;
-use crate::sim::scenario::{BadInput, Scenario};
+use crate::settings::bad_input::{BadInput, plain};
+use crate::sim::scenario::Scenario;
 use crate::sim::world::World;
 
 /// The question that asks for the scenario's own `expect` entries, each at its own time.

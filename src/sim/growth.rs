@@ -3,8 +3,8 @@
 
 use crate::api;
 use crate::base::time::{Instant, Span};
-use crate::sim::json::Json;
-use crate::sim::scenario::{BadInput, Scenario};
+use crate::settings::bad_input::BadInput;
+use crate::sim::scenario::Scenario;
 use crate::sim::world::World;
 
 /// Machines at work on each message and request. A length of time, not a number: the standard way
@@ -90,10 +90,5 @@ impl Growth {
             busy: self.busy,
             per_machine: self.per_machine(),
         }
-    }
-
-    /// [`Self::view`] as untyped JSON.
-    pub fn to_json(&self) -> Json {
-        Json::of(&self.view())
     }
 }

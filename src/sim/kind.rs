@@ -1,9 +1,9 @@
 //! What a message is to the eye.
 
-pub use crate::describe::kind::MessageKind;
+use crate::describe::kind::MessageKind;
 use crate::describe::kind::{KINDS, WORDS};
 use crate::protocol::message::Message;
-use crate::sim::grammar::word::{Word, word_form};
+use crate::settings::word::{Word, word_form};
 
 impl Word for MessageKind {
     const WORDS: &'static [&'static str] = WORDS;

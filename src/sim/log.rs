@@ -9,8 +9,8 @@ use std::rc::Rc;
 use crate::base::blob::Key;
 use crate::base::id::{ClientId, NodeId};
 use crate::base::time::Instant;
+use crate::describe::kind::MessageKind;
 use crate::protocol::message::Notice;
-use crate::sim::kind::MessageKind;
 use crate::sim::network::Loss;
 use crate::sim::verbs::Command;
 

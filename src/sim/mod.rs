@@ -51,5 +51,3 @@ pub mod verbs;
 pub mod why;
 pub mod words;
 pub mod world;
-
-pub use crate::settings::json;

@@ -5,7 +5,6 @@ use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::data::version::{Context, Version};
-pub use crate::describe::failure::of_failure;
 use crate::protocol::config::QuorumRule;
 use crate::protocol::message::Replica;
 

@@ -11,7 +11,6 @@ use crate::base::id::{NodeId, PartitionId};
 use crate::base::map::Map;
 use crate::data::view::View;
 use crate::protocol::membership::Planner;
-use crate::sim::json::Json;
 use crate::sim::world::World;
 
 /// One partition that somebody new is to keep a copy of.
@@ -99,19 +98,9 @@ impl Plan {
             bytes: self.bytes(),
         }
     }
-
-    /// [`Self::view`] as untyped JSON.
-    pub fn to_json<'n>(&self, name: &dyn Fn(NodeId) -> &'n str) -> Json {
-        Json::of(&self.view(name))
-    }
 }
 
-/// Who joined knowing only itself takes its share as soon as it hears of the token map.
-pub fn with_shares(view: &Rc<View>) -> Rc<View> {
-    with_shares_by(Planner::BY_TOKENS, view)
-}
-
-/// Like [`with_shares`], with the planner that this world's nodes use.
+/// Returns the true view once every node that joined knowing only itself has taken its share.
 pub(crate) fn planned_view(world: &World) -> Rc<View> {
     with_shares_by(world.config().planner(), world.truth())
 }

@@ -1,10 +1,10 @@
 //! Runs a guide as the page does for a reader who skips its tasks, and checks its predictions.
 
 use crate::base::time::{Instant, Span};
+use crate::settings::json::{Json, object};
 use crate::settings::text;
 use crate::sim::expect::Since;
 use crate::sim::goal::{Reached, play_until};
-use crate::sim::json::{Json, object};
 use crate::sim::scenario::Scenario;
 use crate::sim::timeline::Timeline;
 use crate::sim::world::answer::holds;

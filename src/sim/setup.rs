@@ -9,10 +9,10 @@ use crate::data::partitioning::Partitioning;
 use crate::data::ring::deal;
 use crate::data::view::{Member, View};
 use crate::protocol::config::Config;
+use crate::settings::scalar::thousandths;
 use crate::sim::command::Entry;
-use crate::sim::grammar::scalar::thousandths;
 use crate::sim::network::Network;
-pub use crate::sim::numbering::Numbering;
+use crate::sim::numbering::Numbering;
 use crate::sim::verbs::Named;
 
 /// Everything that a world starts from: its nodes, settings and script.

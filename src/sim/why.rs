@@ -8,12 +8,13 @@ use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::data::version::{Siblings, Version};
+use crate::describe::notice::Told;
 use crate::protocol::message::{Notice, Suspicion};
 use crate::sim::log::{Hop, LogEvent, What};
 use crate::sim::network::Loss;
 use crate::sim::op::{OpKind, OpRecord, Outcome};
 use crate::sim::verbs::Command;
-use crate::sim::words::{self, Told};
+use crate::sim::words;
 use crate::sim::world::World;
 
 /// The most sentences of an answer.

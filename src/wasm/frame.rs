@@ -7,9 +7,9 @@
 //! The numbers have names: [`FrameHead`], [`FrameNode`], [`FrameMessage`] and [`FrameLost`]. The
 //! page reads by the same ones (`www/src/engine/frame.ts`).
 
+use crate::describe::kind::MessageKind;
 use crate::protocol::message::Message;
 use crate::sim::disk::Health;
-use crate::sim::kind::MessageKind;
 use crate::sim::machine::{Machine, MachineState};
 use crate::sim::network::Loss;
 use crate::sim::schedule::Envelope;

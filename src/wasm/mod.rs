@@ -21,7 +21,7 @@ pub mod measured;
 #[cfg(all(target_arch = "wasm32", feature = "peer"))]
 pub mod peer;
 #[cfg(any(not(target_arch = "wasm32"), feature = "peer"))]
-pub mod peer_views;
+mod peer_views;
 #[cfg(all(target_arch = "wasm32", feature = "swarm"))]
 pub mod run;
 #[cfg(all(target_arch = "wasm32", feature = "swarm"))]
@@ -36,9 +36,6 @@ pub mod swarm;
 mod tests;
 #[cfg(all(target_arch = "wasm32", feature = "peer"))]
 pub mod traffic;
-mod untyped;
-
-pub use untyped::{beliefs, lineage, message, sequence, trees, views};
 
 #[cfg(all(
     target_arch = "wasm32",

@@ -1,7 +1,7 @@
 //! The animation frame of a real node.
 
 use crate::base::time::Instant;
-pub use crate::inspect::peer::PeerView;
+use crate::inspect::peer::PeerView;
 use crate::wasm::frame::{self, FrameHead};
 
 impl PeerView<'_> {

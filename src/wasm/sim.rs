@@ -8,10 +8,10 @@ use crate::base::time::Instant;
 use crate::inspect::{
     actions, beliefs, history, lineage, message, placement, sequence, settings, trees, views,
 };
+use crate::settings::bad_input::quoted;
 use crate::sim::expect::Since;
 use crate::sim::faults;
 use crate::sim::goal::{Reached, play_until};
-use crate::sim::grammar::bad_input::quoted;
 use crate::sim::op::Outcome;
 use crate::sim::plan::Plan;
 use crate::sim::report::Report;

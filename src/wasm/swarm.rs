@@ -4,12 +4,12 @@ use wasm_bindgen::prelude::*;
 
 use crate::api;
 use crate::base::time::Instant;
+use crate::describe::notice::Told;
 use crate::inspect::views;
 use crate::sim::compare::{Pair, Parted};
 use crate::sim::futures::Futures;
 use crate::sim::growth::{CLIENTS_PER_MACHINE, measure};
 use crate::sim::swarm::under::{self, Tried};
-use crate::sim::words::Told;
 use crate::sim::world::World;
 use crate::wasm::{said, to_js};
 

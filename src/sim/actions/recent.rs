@@ -26,7 +26,7 @@ impl RecentActions {
             if step.at == script[steps - 1].at && index > 0 && script[index - 1].at < step.at {
                 self.forget_before(setup, step.at);
             }
-            step.command().inspect(|it| self.history.apply(&setup, it, step.at, index));
+            step.command().inspect(|it| self.history.apply(setup, it, step.at, index));
         }
         self.steps = steps;
     }

@@ -2,7 +2,6 @@
 
 use crate::api;
 use crate::sim::experiment::{coordination, divergence, partitioning, write_buffer};
-use crate::sim::json::Json;
 
 /// How many random rings a point of Figure 8 is the mean of, at most.
 const RINGS: u32 = 300;
@@ -19,11 +18,6 @@ impl Compared {
     pub fn view(&self) -> api::PaperPoint {
         let Compared { series, measured, published, .. } = *self;
         api::PaperPoint { series, at: self.at.clone(), measured, published }
-    }
-
-    /// [`Self::view`] as untyped JSON.
-    pub fn to_json(&self) -> Json {
-        Json::of(&self.view())
     }
 }
 

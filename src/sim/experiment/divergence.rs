@@ -3,8 +3,8 @@
 
 use std::fmt::Write as _;
 
+use crate::settings::json::{Json, object};
 use crate::sim::experiment::Table;
-use crate::sim::json::{Json, object};
 use crate::sim::load::stats::VERSIONS_TOLD;
 use crate::sim::scenario::Scenario;
 use crate::sim::world::World;

@@ -10,8 +10,8 @@ use serde_json::{Value, json};
 
 use crate::base::rng::Rng;
 use crate::base::time::{Instant, Span};
+use crate::settings::json::{Json, object};
 use crate::sim::experiment::{Table, memory};
-use crate::sim::json::{Json, object};
 use crate::sim::oracle::CheckClass;
 use crate::sim::scenario::Scenario;
 use crate::sim::world::{TableSize, World};

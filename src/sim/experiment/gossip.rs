@@ -5,8 +5,8 @@ use std::fmt::Write as _;
 use crate::base::id::NodeId;
 use crate::base::rng::Rng;
 use crate::base::time::{Instant, Span};
+use crate::settings::json::{Json, object};
 use crate::sim::experiment::Table;
-use crate::sim::json::{Json, object};
 use crate::sim::scenario::Scenario;
 use crate::sim::world::World;
 

@@ -12,7 +12,7 @@ pub mod staleness;
 pub mod throughput;
 pub mod write_buffer;
 
-use crate::sim::json::Json;
+use crate::settings::json::Json;
 
 /// What an experiment came to.
 pub struct Table {

@@ -5,8 +5,8 @@ use crate::base::rng::Rng;
 use crate::data::partitioning::{Ends, Partitioning};
 use crate::data::ring::{Ring, Tokens, Zones};
 use crate::data::view::WEIGHT_ONE;
+use crate::settings::json::{Json, object};
 use crate::sim::experiment::Table;
-use crate::sim::json::{Json, object};
 
 /// Of Figure 8: "the number of nodes in the system (S) is 30 and N=3".
 const NODES: u32 = 30;

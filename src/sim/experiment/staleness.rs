@@ -16,7 +16,6 @@ use crate::base::id::NodeId;
 use crate::base::rng::Rng;
 use crate::base::time::{Instant, Span};
 use crate::data::version::{Content, Dot, Value};
-use crate::sim::json::Json;
 use crate::sim::op::{OpRecord, Outcome};
 use crate::sim::scenario::Scenario;
 use crate::sim::setup::Setup;
@@ -56,11 +55,6 @@ impl Published {
             put_p999_ms: self.put,
             fresh_after_ms: self.fresh_after,
         }
-    }
-
-    /// [`Self::view`] as untyped JSON.
-    pub fn to_json(&self) -> Json {
-        Json::of(&self.view())
     }
 }
 

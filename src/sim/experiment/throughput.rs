@@ -2,9 +2,9 @@
 
 use std::fmt::Write as _;
 
+use crate::settings::json::{Json, object};
 use crate::sim::experiment::Table;
 use crate::sim::growth::{CLIENTS_PER_MACHINE, Growth, SERVICE, measure};
-use crate::sim::json::object;
 
 /// As many clients for all sizes: at some size they have no more to ask.
 const FEW_CLIENTS: u32 = 40;
@@ -19,8 +19,8 @@ pub fn table() -> Table {
         ("experiment", "throughput".into()),
         ("service_ms", SERVICE.as_ms_f64().into()),
         ("clients_per_machine", CLIENTS_PER_MACHINE.into()),
-        ("points", many.iter().map(Growth::to_json).collect()),
-        ("few_clients", few.iter().map(Growth::to_json).collect()),
+        ("points", many.iter().map(|it| Json::of(&it.view())).collect()),
+        ("few_clients", few.iter().map(|it| Json::of(&it.view())).collect()),
     ]);
     Table { json, text: text(&many, &few) }
 }

@@ -4,8 +4,8 @@
 use std::fmt::Write as _;
 
 use crate::base::time::{Instant, Span};
+use crate::settings::json::{Json, object};
 use crate::sim::experiment::Table;
-use crate::sim::json::{Json, object};
 use crate::sim::op::Outcome;
 use crate::sim::scenario::Scenario;
 use crate::sim::world::World;

@@ -1,9 +1,9 @@
 //! The names of nodes, and refusals of names that nobody has.
 
-use super::bad_input::{BadInput, listed, quoted};
-use super::scalar::Text;
 use crate::base::id::NodeId;
 use crate::base::map::Map;
+use crate::settings::bad_input::{BadInput, listed, quoted};
+use crate::settings::scalar::Text;
 
 /// Every node's name, in the order of nodes, and the way back.
 #[derive(Clone, Debug)]

@@ -1,11 +1,11 @@
 //! Questions to a world, as they stand in the JSON.
 
-use super::bad_input::BadInput;
-use super::form::{self, Form, object};
-use super::scalar::{Bytes, Text};
-use super::terms::{Count, KeyText, Moment, Name};
-use super::word::words;
-use crate::sim::json::Json;
+use crate::settings::bad_input::BadInput;
+use crate::settings::form::{self, Form, object};
+use crate::settings::json::Json;
+use crate::settings::scalar::{Bytes, Text};
+use crate::settings::terms::{Count, KeyText, Moment, Name};
+use crate::settings::word::words;
 
 words!(AskedWord { Reads = "reads", Writes = "writes" });
 words!(FigureWord { Mean = "mean", P99 = "p99", P999 = "p999" });

@@ -1,13 +1,13 @@
 //! What the names in one entry of a script mean.
 
-use super::bad_input::{BadInput, listed, quoted};
 use super::names::Names;
-use super::scalar::Text;
-use super::terms::{KeyText, Name, Quorum};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::map::Map;
 use crate::base::time::Instant;
+use crate::settings::bad_input::{BadInput, listed, quoted};
+use crate::settings::scalar::Text;
+use crate::settings::terms::{KeyText, Name, Quorum};
 
 /// What the script has said of an operation.
 #[derive(Clone, Debug)]

@@ -1,12 +1,12 @@
 //! The `search` field of a scenario: the question for the counterexample search.
 
-use super::bad_input::BadInput;
-use super::form::{self, Form, object};
 use super::questions::PredicateForm;
-use super::scalar::{Text, Whole};
-use super::terms::Moment;
-use super::word::words;
-use crate::sim::json::Json;
+use crate::settings::bad_input::BadInput;
+use crate::settings::form::{self, Form, object};
+use crate::settings::json::Json;
+use crate::settings::scalar::{Text, Whole};
+use crate::settings::terms::Moment;
+use crate::settings::word::words;
 
 pub const FAULTS_MAX: u64 = 4;
 

@@ -6,7 +6,6 @@ use std::collections::VecDeque;
 use crate::api;
 use crate::base::histogram::Histogram;
 use crate::base::time::{Instant, Span};
-use crate::sim::json::Json;
 
 /// The first load is cut into so many: with fewer answers in each, the slowest of a hundred and of
 /// a thousand are the same.
@@ -39,11 +38,6 @@ impl Summary {
         let [mean_ms, p99_ms, p999_ms, max_ms] =
             [self.mean, self.p99, self.p999, self.max].map(|span| span.map(Span::as_ms_f64));
         api::Latencies { count: self.count, mean_ms, p99_ms, p999_ms, max_ms }
-    }
-
-    /// [`Self::view`] as untyped JSON.
-    pub fn to_json(&self) -> Json {
-        Json::of(&self.view())
     }
 }
 
@@ -109,11 +103,6 @@ impl Course {
         let slices = self.past.iter().chain(&current).map(Slice::view).collect();
         api::LatencySeries { width_ms: self.width.as_ms_f64(), slices }
     }
-
-    /// [`Self::view`] as untyped JSON.
-    pub fn to_json(&self) -> Json {
-        Json::of(&self.view())
-    }
 }
 
 #[cfg(test)]
@@ -135,7 +124,7 @@ mod tests {
         for (ms, is_read, took) in [(1_010, true, 4), (1_099, true, 8), (1_250, false, 30)] {
             course.add(at(ms), is_read, Span::from_ms(took));
         }
-        let told = serde_json::to_value(course.to_json()).expect("plain values");
+        let told = serde_json::to_value(course.view()).expect("plain values");
         let slices = told["slices"].as_array().expect("a list");
         let seen: Vec<_> =
             slices.iter().map(|one| (&one["at_ms"], &one["reads"]["count"])).collect();
@@ -151,7 +140,7 @@ mod tests {
     fn before_a_load_there_is_nothing_and_a_long_one_forgets_its_beginning() {
         let mut course = Course::default();
         let slices = |course: &Course| {
-            let told = serde_json::to_value(course.to_json()).expect("plain values");
+            let told = serde_json::to_value(course.view()).expect("plain values");
             told["slices"].as_array().map_or(0, Vec::len)
         };
         assert_eq!(slices(&course), 0);

@@ -8,7 +8,6 @@ use crate::base::blob::Key;
 use crate::base::histogram::Histogram;
 use crate::base::map::Map;
 use crate::base::time::{Instant, Span};
-use crate::sim::json::Json;
 use crate::sim::load::FIRST_NUMBER;
 use crate::sim::load::cart::CartWatch;
 use crate::sim::load::course::{Course, Summary};
@@ -110,10 +109,5 @@ impl LoadStats {
             items_returned: self.items_returned,
             items_lost: self.items_lost,
         })
-    }
-
-    /// [`Self::view`] as untyped JSON.
-    pub fn to_json(&self, now: Instant) -> Json {
-        Json::of(&self.view(now))
     }
 }

@@ -130,12 +130,6 @@ impl Owed {
         let mut owed = self.of_key(key).iter().filter(|version| version.at < began);
         owed.any(|version| !found.is_some_and(|found| found.survives(&version.version)))
     }
-
-    /// The same of a get that found nothing, and whose context is `clock`.
-    pub fn is_unseen(&self, key: &Key, began: Instant, clock: &Clock) -> bool {
-        let mut owed = self.of_key(key).iter().filter(|version| version.at < began);
-        owed.any(|version| !self.versioning.has_seen(clock, &version.version))
-    }
 }
 
 fn supersedes(versioning: Versioning, new: &Version, old: &Version) -> bool {

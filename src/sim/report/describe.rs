@@ -2,11 +2,10 @@
 
 use crate::api::{self, Decimal, Entries};
 use crate::base::id::NodeId;
-pub use crate::describe::versions::{ends, version, versions};
+use crate::describe::notice::Names;
 use crate::sim::machine::MachineState;
 use crate::sim::network::Cut;
 use crate::sim::op::Outcome;
-use crate::sim::words::Names;
 use crate::sim::world::World;
 
 /// Returns a node's suspicion level of each other node.

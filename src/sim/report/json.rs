@@ -9,13 +9,11 @@ use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::pool::Pooled;
 use crate::base::time::Span;
-use crate::data::ring::Ring;
-use crate::data::version::{Siblings, Version};
-use crate::sim::json::Json;
+use crate::data::version::Siblings;
+use crate::describe::versions::versions;
 use crate::sim::machine::MachineState;
 use crate::sim::op::{Acknowledged, OpRecord, Outcome};
 use crate::sim::oracle::{Check, CheckClass};
-use crate::sim::words::Names;
 use crate::sim::world::World;
 
 /// The result of a world as it stands now.
@@ -100,8 +98,7 @@ impl<'w> Report<'w> {
     fn node(&self, index: usize) -> (&'w str, api::WorldNode<'w>) {
         let (world, node) = (self.world, NodeId(index as u32));
         let replicas = world.replicas(node).into_iter();
-        let keys =
-            replicas.map(|(key, held)| (key.bytes(), describe::versions(world, held.versions())));
+        let keys = replicas.map(|(key, held)| (key.bytes(), versions(world, held.versions())));
         let has_phi = self.has_beliefs && world.setup().config.suspect_phi.is_some();
         let view = api::WorldNode {
             state: world.machine_state(node).into(),
@@ -130,7 +127,7 @@ impl<'w> Report<'w> {
             coordinator: op.coordinator.map(|node| self.name(node)),
             started_ms: Some(op.started.as_ms_f64()),
             latency_ms: op.finished.map(|finished| (finished - op.started).as_ms_f64()),
-            versions: (op.outcome == Outcome::Ok).then(|| describe::versions(world, &op.versions)),
+            versions: (op.outcome == Outcome::Ok).then(|| versions(world, &op.versions)),
             replicas: Some(in_list_order(world, op).into_iter().map(replica).collect()),
             error,
             definite,
@@ -184,12 +181,6 @@ pub fn in_list_order(world: &World, op: &OpRecord) -> Vec<Acknowledged> {
     seen
 }
 
-/// Versions as every result shows them: value or that it is deleted, clock, and metadata where
-/// there is some.
-pub fn versions(names: &dyn Names, versions: &[Version]) -> Json {
-    Json::of(&describe::versions(names, versions))
-}
-
 pub fn state_word(state: MachineState) -> &'static str {
     match state {
         MachineState::Up => "up",
@@ -221,19 +212,4 @@ pub fn class_word(class: CheckClass) -> &'static str {
         CheckClass::Eventually => "eventually",
         CheckClass::NotPromised => "not promised",
     }
-}
-
-/// How suspicious a node finds the silence of each other: none by what it believes of the dead.
-pub fn phis(world: &World, node: NodeId) -> Json {
-    Json::of(&describe::phis(world, node))
-}
-
-/// Bytes as the format has them: text, or base64 where they are none.
-pub fn text(bytes: &[u8]) -> Json {
-    Json::of(&api::Value::from(bytes))
-}
-
-/// Where each partition ends, as fractions of the circle; nothing where they are of one size.
-pub fn ends(ring: &Ring) -> Json {
-    Json::of(&describe::ends(ring))
 }

@@ -5,5 +5,5 @@ pub(crate) mod describe;
 mod json;
 mod text;
 
-pub use json::{Report, ends, outcome_word, phis, state_word, text as bytes, versions};
+pub use json::Report;
 pub use text::{Verdict, progress, text, verdict};

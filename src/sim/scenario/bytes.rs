@@ -1,6 +1,6 @@
 //! A file's bytes as text: UTF-8, or UTF-16 as PowerShell's `>` writes it.
 
-use super::BadInput;
+use crate::settings::bad_input::BadInput;
 
 /// What the bytes of `name` say, without the byte-order mark that some programs write first.
 pub fn decode(name: &str, bytes: &[u8]) -> Result<String, BadInput> {

@@ -2,17 +2,14 @@
 //! the module `script` gives them meaning.
 
 use super::guide::GuideForm;
-pub use crate::settings::config_form::{
-    ConfigForm, CoordinationWord, DetectionWord, NODES_MAX, NodeForm, NodesForm, PARTITIONS_MAX,
-    PartitioningForm, QuorumWord, TOKENS_PER_NODE_MAX, VersioningWord, WRITE_BUFFER_MAX,
-};
-use crate::sim::grammar::bad_input::BadInput;
-use crate::sim::grammar::form::{Form, list, object};
-use crate::sim::grammar::scalar::{Seed, Text};
+use crate::settings::bad_input::BadInput;
+use crate::settings::config_form::ConfigForm;
+use crate::settings::form::{Form, list, object};
+use crate::settings::json::Json;
+use crate::settings::scalar::{Seed, Text};
+use crate::settings::terms::Moment;
+use crate::settings::word::fixed;
 use crate::sim::grammar::search::SearchForm;
-use crate::sim::grammar::terms::Moment;
-use crate::sim::grammar::word::fixed;
-use crate::sim::json::Json;
 use crate::sim::verbs::EntryForm;
 
 pub const SCRIPT_MAX: usize = 100_000;

@@ -1,20 +1,20 @@
 //! The guide of a scenario, step by step: where to look, what to ask, what to do. It never changes
 //! what happens, so here only its form is checked.
 
-use super::format::ConfigForm;
 use super::screens::{self, Screens};
 use super::{predicates, settings};
+use crate::settings::bad_input::{BadInput, plain};
+use crate::settings::config_form::ConfigForm;
+use crate::settings::form::{Form, list, object, refused};
+use crate::settings::json::{Json, object};
+use crate::settings::scalar::{Whole, number};
+use crate::settings::terms::{KeyText, Moment, Name};
+use crate::settings::word::words;
+use crate::settings::{config, form};
 use crate::sim::expect::Since;
-use crate::sim::grammar::bad_input::{BadInput, plain};
-use crate::sim::grammar::form;
-use crate::sim::grammar::form::{Form, list, object, refused};
 use crate::sim::grammar::names::Names;
 use crate::sim::grammar::questions::PredicateForm;
 use crate::sim::grammar::resolver::Ops;
-use crate::sim::grammar::scalar::{Whole, number};
-use crate::sim::grammar::terms::{KeyText, Moment, Name};
-use crate::sim::grammar::word::words;
-use crate::sim::json::{Json, object};
 use crate::sim::verbs::EntryForm;
 
 pub const STEPS_MAX: usize = 30;
@@ -356,7 +356,7 @@ impl<'s> Checker<'s> {
         }
         let form: ConfigForm = form::read(&self.config)?;
         let sound = settings::nodes(&form);
-        let sound = sound.and_then(|(nodes, _)| settings::config(&form, nodes.len(), 0));
+        let sound = sound.and_then(|(nodes, _)| config::config(&form, nodes.len(), 0));
         sound.map(|_| ()).map_err(|refusal| {
             let path = refusal.path.strip_prefix("config.").unwrap_or(&refusal.path);
             BadInput::new(path, refusal.found.clone(), refusal.allowed.clone()).under("with")

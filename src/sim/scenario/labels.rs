@@ -3,11 +3,11 @@
 //! Labels are only displayed, so they stay in the JSON and are no part of [`ScenarioForm`].
 
 use super::format::ScenarioForm;
-use crate::sim::grammar::bad_input::{BadInput, quoted};
-use crate::sim::grammar::form::{read, refused};
-use crate::sim::grammar::positions::HashSpaceForm;
-use crate::sim::grammar::scalar::Text;
-use crate::sim::json::Json;
+use crate::settings::bad_input::{BadInput, quoted};
+use crate::settings::form::{read, refused};
+use crate::settings::json::Json;
+use crate::settings::positions::HashSpaceForm;
+use crate::settings::scalar::Text;
 
 pub(super) const FIELD: &str = "position_labels";
 pub(super) const LABEL_BYTES_MAX: usize = 200;

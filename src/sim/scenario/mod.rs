@@ -23,21 +23,17 @@ use crate::base::map::Map;
 use crate::base::rng::Rng;
 use crate::base::time::Instant;
 use crate::data::view::TOKENS_MAX;
-use crate::settings::text;
+use crate::settings::bad_input::{BadInput, plain, quoted};
+use crate::settings::json::{Json, object};
+use crate::settings::scalar::Text;
+use crate::settings::{config, form, text};
 use crate::sim::command::Entry;
 use crate::sim::expect::Predicate;
 use crate::sim::expect::Since;
-pub use crate::sim::grammar::bad_input::BadInput;
-use crate::sim::grammar::bad_input::plain;
-use crate::sim::grammar::bad_input::quoted;
-use crate::sim::grammar::form;
 use crate::sim::grammar::names::Names;
 use crate::sim::grammar::resolver::OpInfo;
 use crate::sim::grammar::resolver::Ops;
 use crate::sim::grammar::resolver::Resolver;
-use crate::sim::grammar::scalar::Text;
-use crate::sim::json::Json;
-use crate::sim::json::object;
 use crate::sim::scenario::script::check_workloads;
 use crate::sim::setup::Setup;
 use crate::sim::verbs::join::JoinForm;
@@ -271,7 +267,7 @@ fn build(form: ScenarioForm, json: Json) -> Result<Scenario, BadInput> {
     let seed = form.seed.as_ref().map_or(String::new(), |seed| seed.0.clone());
     let salt = Rng::stream(&seed, "tokens").next_u64();
     let numbering = tokens::numbering(&form.config, &nodes)?;
-    let (config, partitioning) = settings::config(&form.config, nodes.len(), salt)?;
+    let (config, partitioning) = config::config(&form.config, nodes.len(), salt)?;
     let n = config.n;
     let mut setup = Setup {
         title: form.title.as_ref().map_or(String::new(), |title| title.0.clone()),

@@ -1,12 +1,12 @@
 //! Nodes that a script lets join: who they are, and that nobody speaks of them before they come.
 
-use super::format::NODES_MAX;
 use super::tokens::add_newcomer;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
+use crate::settings::bad_input::{BadInput, quoted};
+use crate::settings::config_form::NODES_MAX;
 use crate::sim::command::Action;
 use crate::sim::expect::Predicate;
-use crate::sim::grammar::bad_input::{BadInput, quoted};
 use crate::sim::grammar::names::Names;
 use crate::sim::setup::{Beginning, NodeSetup, Setup};
 use crate::sim::verbs::EntryForm;

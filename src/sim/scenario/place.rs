@@ -2,16 +2,11 @@
 
 use std::ops::Range;
 
-use super::{BadInput, Scenario};
+use super::Scenario;
 use crate::api::{ScenarioCheck, ScenarioError, ValidScenario};
+use crate::settings::bad_input::BadInput;
 use crate::settings::hand::strict;
 use crate::settings::text::push_name;
-use crate::sim::json::Json;
-
-/// [`check`] as untyped JSON.
-pub fn told(written: &str) -> Json {
-    Json::of(&check(written))
-}
 
 /// Parses a scenario for the editor, and locates its script entries or its first error.
 pub fn check(written: &str) -> ScenarioCheck {
@@ -141,6 +136,7 @@ impl Walk<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::settings::json::Json;
     #[cfg(target_arch = "wasm32")]
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -170,7 +166,7 @@ mod tests {
             ("{", "line 1, column 1", "{"),
         ];
         for (written, path, wanted) in rows {
-            let told = told(written);
+            let told = Json::of(&check(written));
             let place = told.get("place").expect("a mistake");
             assert_eq!(told.get("path").and_then(Json::as_str), Some(path));
             assert_eq!(cut(written, place), wanted, "{written}");
@@ -182,7 +178,7 @@ mod tests {
         let written = r#"{ "version": 1, "until_ms": 9, “script”: [ // 🧀
             { "at_ms": 1, "heal": {} },
             { "at_ms": 2, "cut": { "from": ["A"], "to": ["B"] } }, ] }"#;
-        let told = told(written);
+        let told = Json::of(&check(written));
         let lines = told.get("lines").expect("no mistake");
         let cuts = [0, 1].map(|index| cut(written, lines.element(index).expect("a place")));
         assert_eq!(cuts[0], r#"{ "at_ms": 1, "heal": {} }"#);

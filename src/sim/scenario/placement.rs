@@ -7,10 +7,10 @@ use super::tokens::{index_of, without_hash_space};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::data::ring::Ring;
-use crate::sim::grammar::bad_input::{BadInput, joined};
+use crate::settings::bad_input::{BadInput, joined};
+use crate::settings::positions::PositionForm;
 use crate::sim::grammar::names::Names;
-use crate::sim::grammar::positions::PositionForm;
-use crate::sim::setup::Numbering;
+use crate::sim::numbering::Numbering;
 
 /// Among so many keys even one partition of 4,096 is met.
 const CANDIDATES: u32 = 200_000;

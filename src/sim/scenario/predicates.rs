@@ -2,17 +2,17 @@
 
 use crate::base::id::NodeId;
 use crate::base::time::Span;
+use crate::settings::bad_input::{self, BadInput, joined, listed, quoted};
+use crate::settings::scalar::Text;
+use crate::settings::terms::{Moment, Name};
 use crate::sim::counters::Counters;
 use crate::sim::expect::{Ending, Figure, NOBODY, Predicate, Since, WhichOp};
-use crate::sim::grammar::bad_input::{self, BadInput, joined, listed, quoted};
 use crate::sim::grammar::names::Names;
 use crate::sim::grammar::questions::{
     AskedWord, CounterForm, FigureWord, KeysForm, LatencyForm, OpForm, OutcomeWord, PredicateForm,
     SiblingsForm, VerbWord,
 };
 use crate::sim::grammar::resolver::{Ops, key};
-use crate::sim::grammar::scalar::Text;
-use crate::sim::grammar::terms::{Moment, Name};
 use crate::sim::op::OpKind;
 
 /// The predicate, or what it names that does not exist.

@@ -7,20 +7,19 @@ use std::borrow::Cow;
 use schemars::{JsonSchema, Schema, SchemaGenerator, json_schema};
 use serde_json::Value;
 
-use super::format::{
-    FormatVersion, NODES_MAX, NodeForm, NodesForm, SCRIPT_MAX, ScenarioForm, Script,
-};
+use super::format::{FormatVersion, SCRIPT_MAX, ScenarioForm, Script};
 use super::guide::{Few, SPEED_MS, Section, Speed, Words};
 use super::labels;
 use crate::data::hash_space::GIVEN_TOKENS_MAX;
 use crate::protocol::config::ReadRepair;
-use crate::sim::grammar::positions::{HashSpaceForm, POSITION_MAX, PositionForm, TokensForm};
-use crate::sim::grammar::questions::{NewestForm, OpForm};
-use crate::sim::grammar::scalar::{
+use crate::settings::config_form::{NODES_MAX, NodeForm, NodesForm};
+use crate::settings::positions::{HashSpaceForm, POSITION_MAX, PositionForm, TokensForm};
+use crate::settings::scalar::{
     Between, Bytes, Factor, Fraction, INTERVAL_MS_MAX, Metadata, Millis, Phi, SEED_BYTES_MAX,
     SEED_MAX, SKEW_MS_MAX, Seed, Shape, SignedMillis, Text, VALUE_BYTES_MAX, Whole,
 };
-use crate::sim::grammar::word::Fixed;
+use crate::settings::word::Fixed;
+use crate::sim::grammar::questions::{NewestForm, OpForm};
 use crate::sim::verbs::EntryForm;
 
 /// A type whose schema is written out here, beside the visitor that it must agree with.

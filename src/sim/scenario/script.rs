@@ -5,11 +5,11 @@ use std::rc::Rc;
 use super::placement::Placement;
 use super::predicates;
 use crate::base::blob::Key;
+use crate::settings::bad_input::BadInput;
+use crate::settings::scalar::Text;
 use crate::sim::command::{Action, Entry};
-use crate::sim::grammar::bad_input::BadInput;
 use crate::sim::grammar::names::Names;
 use crate::sim::grammar::resolver::Resolver;
-use crate::sim::grammar::scalar::Text;
 use crate::sim::load::{CONTEXTS_MAX, LOADS_MAX};
 use crate::sim::verbs::{EntryForm, RequestForm};
 

@@ -1,11 +1,10 @@
 //! From the format's `config` to what a world is made of.
 
-use super::format::{ConfigForm, CoordinationWord, NodeForm, NodesForm};
 use crate::base::time::Span;
-pub use crate::settings::config::config;
-use crate::sim::grammar::bad_input::BadInput;
+use crate::settings::bad_input::BadInput;
+use crate::settings::config_form::{ConfigForm, CoordinationWord, NodeForm, NodesForm};
+use crate::settings::scalar::{Between, spans};
 use crate::sim::grammar::names::Names;
-use crate::sim::grammar::scalar::{Between, spans};
 use crate::sim::network::Network;
 use crate::sim::setup::{Beginning, Coordination, NodeSetup};
 use crate::sim::verbs::network::change_of;

@@ -1,11 +1,12 @@
 //! Reads `hash_space`, and the `tokens` of the nodes that start in the ring or join it.
 
-use super::format::{ConfigForm, NodesForm};
 use crate::data::hash_space::Scale;
-use crate::sim::grammar::bad_input::{BadInput, plain};
-use crate::sim::grammar::positions::{HashSpaceForm, PositionForm, TokensForm};
-use crate::sim::grammar::scalar::Factor;
-use crate::sim::setup::{NodeSetup, Numbering};
+use crate::settings::bad_input::{BadInput, plain};
+use crate::settings::config_form::{ConfigForm, NodesForm};
+use crate::settings::positions::{HashSpaceForm, PositionForm, TokensForm};
+use crate::settings::scalar::Factor;
+use crate::sim::numbering::Numbering;
+use crate::sim::setup::NodeSetup;
 use crate::sim::verbs::join::JoinForm;
 
 /// Returns the numbering of the first `nodes`, or `None` for a ring with random tokens.

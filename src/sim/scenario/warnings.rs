@@ -4,8 +4,8 @@ use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
 use crate::data::zones::skeleton;
-use crate::sim::grammar::bad_input::quoted;
-use crate::sim::json::Json;
+use crate::settings::bad_input::quoted;
+use crate::settings::json::Json;
 
 const WARNINGS_MAX: usize = 10;
 

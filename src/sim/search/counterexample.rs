@@ -10,9 +10,9 @@ use crate::api;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
 use crate::data::version::Version;
+use crate::describe::kind::MessageKind;
+use crate::settings::word::Word as _;
 use crate::sim::grammar::search::ClaimWord;
-use crate::sim::grammar::word::Word as _;
-use crate::sim::kind::MessageKind;
 use crate::sim::op::{OpKind, OpRecord, Outcome};
 use crate::sim::scenario::Scenario;
 use crate::sim::setup::Setup;
@@ -42,7 +42,7 @@ pub fn of(question: &Question, plan: &Plan) -> api::Counterexample {
     let describe = |fault: &Fault| api::SearchFault {
         kind: fault.kind().word(),
         at_ms: fault.at.as_ms_f64(),
-        text: sentence(&setup, fault),
+        text: sentence(setup, fault),
     };
     let faults: Vec<_> = plan.faults.iter().map(describe).collect();
     let requests = routes(question, &world);
@@ -71,8 +71,7 @@ pub fn of(question: &Question, plan: &Plan) -> api::Counterexample {
 fn script(question: &Question, plan: &Plan, violation: &Violation, end: Instant) -> Value {
     let setup = question.setup();
     let commands = plan.commands(question).into_iter();
-    let mut lines: Vec<_> =
-        commands.map(|(at, command)| (at, line(&setup, at, &command))).collect();
+    let mut lines: Vec<_> = commands.map(|(at, command)| (at, line(setup, at, &command))).collect();
     let written = question.json["script"].as_array().into_iter().flatten();
     for (entry, written) in plan.routed.iter().zip(written) {
         let mut line = written.clone();

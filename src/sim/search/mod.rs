@@ -31,7 +31,7 @@ pub use question::Options;
 pub use summary::text;
 
 use crate::api;
-use crate::sim::scenario::BadInput;
+use crate::settings::bad_input::BadInput;
 use question::Question;
 use walk::Cursor;
 

@@ -4,8 +4,8 @@ use super::claim::Claim;
 use super::ledger::Ledger;
 use super::question::Question;
 use crate::api::{self, SearchVerdict};
+use crate::settings::word::Word as _;
 use crate::sim::grammar::search::{ClaimWord, FaultKind};
-use crate::sim::grammar::word::Word as _;
 
 pub(super) fn result(
     question: &Question,

@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::fmt::Write;
 use std::time::Duration;
 
-use crate::sim::json::{Json, object};
+use crate::settings::json::{Json, object};
 use crate::sim::swarm::marks::MARKS;
 use crate::sim::swarm::verdict::Verdict;
 

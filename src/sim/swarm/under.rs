@@ -5,9 +5,10 @@ use serde_json::{Value, json};
 
 use crate::base::time::{Instant, Span};
 use crate::protocol::config::Config;
+use crate::settings::bad_input::BadInput;
 use crate::sim::op::Outcome;
 use crate::sim::oracle::CheckClass;
-use crate::sim::scenario::{BadInput, Scenario};
+use crate::sim::scenario::Scenario;
 use crate::sim::swarm::{draw, judge, play};
 
 /// More nodes than this take too long for a hundred runs.

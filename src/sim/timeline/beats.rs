@@ -9,10 +9,11 @@ use crate::api::EventKind;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
+use crate::describe::captions;
 use crate::protocol::message::Notice;
 use crate::sim::load::FIRST_NUMBER;
 use crate::sim::log::{Hop, LogEvent, What};
-use crate::sim::words::{self, captions};
+use crate::sim::words;
 use crate::sim::world::World;
 
 /// What a beat is about: what a page selects.

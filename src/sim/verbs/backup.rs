@@ -1,7 +1,7 @@
 //! `backup`: keeps what is durable on a node's disk now, apart from it.
 
 use crate::base::id::NodeId;
-use crate::sim::grammar::bad_input::BadInput;
+use crate::settings::bad_input::BadInput;
 use crate::sim::grammar::resolver::Resolver;
 use crate::sim::verbs::{Acts, Named, NodeOnly, Verb};
 

@@ -1,8 +1,8 @@
 //! `chance`: draws chance anew from here on. A future of a run is the run with this one line more.
 
-use crate::sim::grammar::bad_input::{BadInput, quoted};
+use crate::settings::bad_input::{BadInput, quoted};
+use crate::settings::terms::ChanceWord;
 use crate::sim::grammar::resolver::Resolver;
-use crate::sim::grammar::terms::ChanceWord;
 use crate::sim::verbs::{Acts, Named, Verb};
 
 /// The word names the future: the same word at the same moment draws the same.

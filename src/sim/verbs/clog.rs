@@ -4,11 +4,11 @@ use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::base::prose::duration;
 use crate::base::time::Span;
-use crate::sim::grammar::bad_input::BadInput;
-use crate::sim::grammar::form::object;
+use crate::settings::bad_input::BadInput;
+use crate::settings::form::object;
+use crate::settings::scalar::Millis;
+use crate::settings::terms::Name;
 use crate::sim::grammar::resolver::Resolver;
-use crate::sim::grammar::scalar::Millis;
-use crate::sim::grammar::terms::Name;
 use crate::sim::verbs::{Acts, Change, Named, Verb, names, side};
 
 const CLOG_MS_MAX: u64 = 60_000;

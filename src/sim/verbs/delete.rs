@@ -3,11 +3,11 @@
 use crate::base::id::NodeId;
 use crate::base::time::Span;
 use crate::data::version::Content;
-use crate::sim::grammar::bad_input::BadInput;
-use crate::sim::grammar::form::object;
-use crate::sim::grammar::positions::PositionForm;
+use crate::settings::bad_input::BadInput;
+use crate::settings::form::object;
+use crate::settings::positions::PositionForm;
+use crate::settings::terms::{Interval, KeyText, Name, Quorum};
 use crate::sim::grammar::resolver::Resolver;
-use crate::sim::grammar::terms::{Interval, KeyText, Name, Quorum};
 use crate::sim::verbs::put::PutCommand;
 use crate::sim::verbs::{Acts, Named, RequestForm, Verb};
 

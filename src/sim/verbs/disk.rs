@@ -2,11 +2,11 @@
 
 use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
+use crate::settings::bad_input::BadInput;
+use crate::settings::form::object;
+use crate::settings::terms::Name;
 use crate::sim::disk::Health;
-use crate::sim::grammar::bad_input::BadInput;
-use crate::sim::grammar::form::object;
 use crate::sim::grammar::resolver::Resolver;
-use crate::sim::grammar::terms::Name;
 use crate::sim::verbs::{Acts, Change, Named, Verb};
 
 object! {

@@ -2,11 +2,11 @@
 
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
-use crate::sim::grammar::bad_input::BadInput;
-use crate::sim::grammar::form::object;
-use crate::sim::grammar::positions::PositionForm;
+use crate::settings::bad_input::BadInput;
+use crate::settings::form::object;
+use crate::settings::positions::PositionForm;
+use crate::settings::terms::{KeyText, Name, Quorum};
 use crate::sim::grammar::resolver::Resolver;
-use crate::sim::grammar::terms::{KeyText, Name, Quorum};
 use crate::sim::verbs::{Acts, Named, RequestForm, Verb};
 
 object! {

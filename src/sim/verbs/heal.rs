@@ -3,7 +3,7 @@
 
 use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
-use crate::sim::grammar::bad_input::BadInput;
+use crate::settings::bad_input::BadInput;
 use crate::sim::grammar::questions::Nothing;
 use crate::sim::grammar::resolver::Resolver;
 use crate::sim::verbs::{Acts, Change, Named, Verb};

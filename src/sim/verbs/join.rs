@@ -3,12 +3,12 @@
 use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
 use crate::data::view::WEIGHT_ONE;
-use crate::sim::grammar::bad_input::{BadInput, quoted};
-use crate::sim::grammar::form::object;
-use crate::sim::grammar::positions::TokensForm;
+use crate::settings::bad_input::{BadInput, quoted};
+use crate::settings::form::object;
+use crate::settings::positions::TokensForm;
+use crate::settings::scalar::{Factor, thousandths};
+use crate::settings::terms::{Name, ZoneText};
 use crate::sim::grammar::resolver::Resolver;
-use crate::sim::grammar::scalar::{Factor, thousandths};
-use crate::sim::grammar::terms::{Name, ZoneText};
 use crate::sim::verbs::{Acts, Named, Verb};
 
 object! {

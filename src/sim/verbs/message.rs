@@ -2,13 +2,13 @@
 
 use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
-use crate::sim::grammar::bad_input::BadInput;
-use crate::sim::grammar::form::object;
+use crate::describe::kind::MessageKind;
+use crate::settings::bad_input::BadInput;
+use crate::settings::form::object;
+use crate::settings::scalar::Whole;
+use crate::settings::terms::Name;
+use crate::settings::word::{Word as _, words};
 use crate::sim::grammar::resolver::Resolver;
-use crate::sim::grammar::scalar::Whole;
-use crate::sim::grammar::terms::Name;
-use crate::sim::grammar::word::{Word as _, words};
-use crate::sim::kind::MessageKind;
 use crate::sim::verbs::{Acts, Named, Verb};
 
 words!(

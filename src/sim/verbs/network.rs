@@ -3,10 +3,10 @@
 use crate::api::actions::ActionKind;
 use crate::base::rng::Probability;
 use crate::base::time::Span;
-use crate::sim::grammar::bad_input::{BadInput, plain};
+use crate::settings::bad_input::{BadInput, plain};
+use crate::settings::scalar::{Fraction, spans};
+use crate::settings::terms::{NetworkForm, PartForm};
 use crate::sim::grammar::resolver::Resolver;
-use crate::sim::grammar::scalar::{Fraction, spans};
-use crate::sim::grammar::terms::{NetworkForm, PartForm};
 use crate::sim::latency::{Law, Mixture, Part};
 use crate::sim::network::NetworkChange;
 use crate::sim::verbs::{Acts, Change, Named, Verb};

@@ -5,12 +5,12 @@ use crate::base::id::NodeId;
 use crate::base::pool::Pooled;
 use crate::base::time::Span;
 use crate::data::version::Content;
-use crate::sim::grammar::bad_input::BadInput;
-use crate::sim::grammar::form::object;
-use crate::sim::grammar::positions::PositionForm;
+use crate::settings::bad_input::BadInput;
+use crate::settings::form::object;
+use crate::settings::positions::PositionForm;
+use crate::settings::scalar::{Bytes, Metadata, VALUE_BYTES_MAX};
+use crate::settings::terms::{Interval, KeyText, Name, Quorum};
 use crate::sim::grammar::resolver::Resolver;
-use crate::sim::grammar::scalar::{Bytes, Metadata, VALUE_BYTES_MAX};
-use crate::sim::grammar::terms::{Interval, KeyText, Name, Quorum};
 use crate::sim::verbs::{Acts, Named, RequestForm, Verb};
 
 object! {

@@ -2,7 +2,7 @@
 
 use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
-use crate::sim::grammar::bad_input::BadInput;
+use crate::settings::bad_input::BadInput;
 use crate::sim::grammar::resolver::Resolver;
 use crate::sim::verbs::pause::PAUSED;
 use crate::sim::verbs::{Acts, Change, Named, NodeOnly, Verb};

@@ -6,11 +6,11 @@ use crate::api::actions::{ActionKind, ShopSettings};
 use crate::base::prose::count;
 use crate::base::rng::Probability;
 use crate::base::time::Span;
-use crate::sim::grammar::bad_input::BadInput;
-use crate::sim::grammar::form::object;
+use crate::settings::bad_input::BadInput;
+use crate::settings::form::object;
+use crate::settings::scalar::{Fraction, Whole};
+use crate::settings::terms::UNTIL_MS_MAX;
 use crate::sim::grammar::resolver::Resolver;
-use crate::sim::grammar::scalar::{Fraction, Whole};
-use crate::sim::grammar::terms::UNTIL_MS_MAX;
 use crate::sim::load::{KEYS_MAX, LoadPlan, Pace};
 use crate::sim::verbs::{Acts, Named, Verb};
 

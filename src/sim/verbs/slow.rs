@@ -2,11 +2,11 @@
 
 use crate::api::actions::ActionKind;
 use crate::base::id::NodeId;
-use crate::sim::grammar::bad_input::{BadInput, plain};
-use crate::sim::grammar::form::object;
+use crate::settings::bad_input::{BadInput, plain};
+use crate::settings::form::object;
+use crate::settings::scalar::Factor;
+use crate::settings::terms::Name;
 use crate::sim::grammar::resolver::Resolver;
-use crate::sim::grammar::scalar::Factor;
-use crate::sim::grammar::terms::Name;
 use crate::sim::verbs::{Acts, Change, Named, Verb};
 
 object! {

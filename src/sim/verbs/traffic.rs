@@ -2,10 +2,10 @@
 
 use crate::api::actions::ActionKind;
 use crate::base::prose::count;
-use crate::sim::grammar::bad_input::BadInput;
-use crate::sim::grammar::form::object;
+use crate::settings::bad_input::BadInput;
+use crate::settings::form::object;
+use crate::settings::scalar::Whole;
 use crate::sim::grammar::resolver::Resolver;
-use crate::sim::grammar::scalar::Whole;
 use crate::sim::verbs::shop::{RATE_MAX, visit_interval};
 use crate::sim::verbs::{Acts, Named, Verb};
 

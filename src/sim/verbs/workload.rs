@@ -7,11 +7,11 @@ use crate::base::id::NodeId;
 use crate::base::prose::{count, duration};
 use crate::base::rng::Probability;
 use crate::base::time::Span;
-use crate::sim::grammar::bad_input::BadInput;
-use crate::sim::grammar::form::object;
+use crate::settings::bad_input::BadInput;
+use crate::settings::form::object;
+use crate::settings::scalar::{Between, Factor, Fraction, Whole, spans};
+use crate::settings::terms::{Exponent, Interval, Name};
 use crate::sim::grammar::resolver::Resolver;
-use crate::sim::grammar::scalar::{Between, Factor, Fraction, Whole, spans};
-use crate::sim::grammar::terms::{Exponent, Interval, Name};
 use crate::sim::load::{CLIENTS_MAX, KEYS_MAX, LoadPlan, Pace};
 use crate::sim::verbs::{Acts, Named, Verb};
 

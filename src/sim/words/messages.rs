@@ -1,6 +1,6 @@
 //! Names each kind of message, and each reason for losing one, for use inside a caption.
 
-use crate::sim::kind::MessageKind;
+use crate::describe::kind::MessageKind;
 use crate::sim::log::Hop;
 use crate::sim::network::Loss;
 use crate::sim::world::World;

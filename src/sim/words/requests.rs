@@ -2,9 +2,9 @@
 
 use std::fmt::Display;
 
-use super::captions;
 use crate::base::id::NodeId;
 use crate::base::prose::{count, list};
+use crate::describe::captions;
 use crate::sim::op::{OpKind, OpRecord, Outcome};
 use crate::sim::world::World;
 

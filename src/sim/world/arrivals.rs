@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::base::time::{Instant, Span};
-use crate::sim::grammar::terms::UNTIL_MS_MAX;
+use crate::settings::terms::UNTIL_MS_MAX;
 use crate::sim::load::{LoadPlan, Pace, pace, shop};
 use crate::sim::schedule::Event;
 use crate::sim::world::World;

@@ -1,14 +1,11 @@
 //! The node that a client asks: any, as a load balancer picks one, or, where clients choose by
 //! themselves, one that its library names (§6.4). Libraries are polled and refreshed from here.
 
-use std::rc::Rc;
-
 use crate::base::blob::Key;
 use crate::base::id::{ClientId, NodeId};
 use crate::base::map::Map;
 use crate::base::rng::Rng;
 use crate::base::time::Span;
-use crate::data::view::View;
 use crate::protocol::client::{Library, Wish};
 use crate::protocol::message::{ClientReply, FailureReason, Input, Op, Reply};
 use crate::sim::load::Loads;
@@ -316,10 +313,5 @@ impl World {
             }
             Reply::Put { .. } | Reply::Got { .. } => {}
         }
-    }
-
-    /// What the script's clients know of the ring; none where they do not choose by themselves.
-    pub fn clients_view(&self) -> Option<&Rc<View>> {
-        self.choices.library.view()
     }
 }

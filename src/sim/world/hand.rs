@@ -1,7 +1,7 @@
 //! Messages that people take in their hands while they are on their way.
 
 use crate::base::time::Instant;
-use crate::sim::kind::MessageKind;
+use crate::describe::kind::MessageKind;
 use crate::sim::log::What;
 use crate::sim::network::Loss;
 use crate::sim::schedule::{Envelope, Event};

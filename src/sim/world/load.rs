@@ -5,6 +5,7 @@ use std::rc::Rc;
 use crate::base::id::{ClientId, NodeId};
 use crate::base::time::{Instant, Span};
 use crate::data::version::{Content, Value, Version};
+use crate::describe::failure::of_failure;
 use crate::protocol::client::Wish;
 use crate::protocol::message::{ClientReply, Input, Op, Put, Reply};
 use crate::sim::load::cart::{self, Change};
@@ -13,7 +14,7 @@ use crate::sim::load::{
     Errand, FIRST_NUMBER, Flight, IN_FLIGHT_MAX, LOAD_OP, LoadPlan, Pace, pace, shop,
 };
 use crate::sim::log::What;
-use crate::sim::op::{OpKind, OpRecord, Outcome, of_failure};
+use crate::sim::op::{OpKind, OpRecord, Outcome};
 use crate::sim::schedule::Event;
 use crate::sim::world::World;
 use smallvec::SmallVec;

@@ -58,7 +58,7 @@ impl Sim {
 
     /// Searches for the request that raised a count to `ordinal`, by default for the latest.
     #[wasm_bindgen(js_name = findExample)]
-    pub fn find_example_by(
+    pub fn find_example(
         &self,
         count: &str,
         ordinal: Option<u32>,
@@ -68,15 +68,9 @@ impl Sim {
         self.timeline.find_example(wanted, ordinal).map(RefCell::new).map(Replay)
     }
 
-    /// Searches for the first write from a time on that a fault affects. Only programs written for
-    /// earlier releases call it.
-    #[wasm_bindgen(js_name = findAffectedWrite)]
-    pub fn find_affected_write(&self, from_ms: f64) -> Replay {
-        self.find_write(from_ms, false, false)
-    }
-
-    /// Like `findAffectedWrite`. With `lacks_quorum`, the write reaches fewer than W replicas. With
-    /// `is_plain`, its value is not empty, and its key has no hint yet.
+    /// Searches for the first write from a time on that a fault affects. With `lacks_quorum`, it
+    /// reaches fewer than W replicas. With `is_plain`, its value is not empty, and its key has no
+    /// hint yet.
     #[wasm_bindgen(js_name = findWrite)]
     pub fn find_write(&self, from_ms: f64, lacks_quorum: bool, is_plain: bool) -> Replay {
         let search = ExampleSearch::of_affected_write(lacks_quorum, is_plain);
@@ -103,12 +97,5 @@ impl Sim {
 
     fn replay(&self, from_ms: f64, recorder: Recorder) -> Replay {
         Replay(RefCell::new(self.timeline.replay(Instant::from_ms_f64(from_ms), recorder)))
-    }
-}
-
-impl Sim {
-    /// Like [`Sim::find_example_by`], with stale reads as the versioning judges them.
-    pub fn find_example(&self, count: &str, ordinal: Option<u32>) -> Option<Replay> {
-        self.find_example_by(count, ordinal, true)
     }
 }

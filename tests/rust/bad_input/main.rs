@@ -4,7 +4,8 @@ mod guide;
 mod load;
 mod script;
 
-use dynamo_playground::sim::scenario::{BadInput, Scenario};
+use dynamo_playground::BadInput;
+use dynamo_playground::sim::scenario::Scenario;
 use script::{actions, faults, operations, predicates, questions};
 
 /// A scenario with this config and this script, else like any other.

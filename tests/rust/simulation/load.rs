@@ -201,7 +201,7 @@ fn a_run_with_loads_is_the_same_blind_without_a_log_in_slices_and_from_a_checkpo
         timeline.seek(at(ms));
     }
     assert_eq!(timeline.world().digest(), whole.digest());
-    let told = |world: &World| world.load().to_json(world.now());
+    let told = |world: &World| json!(world.load().view(world.now()));
     assert_eq!(told(timeline.world()), told(&whole), "what is measured is the same as well");
 }
 

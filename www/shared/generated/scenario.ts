@@ -417,10 +417,10 @@ export interface EntryForm {
    */
   chance?: string | null;
   message?: MessageForm | null;
-  expect?: PredicateForm | null;
   shop?: ShopForm | null;
   reconnect?: ReconnectForm | null;
   traffic?: TrafficForm | null;
+  expect?: PredicateForm | null;
 }
 /**
  * Writes a key: the paper's `put(key, context, object)`.
@@ -821,6 +821,48 @@ export interface MessageForm {
   do: 'drop' | 'hold' | 'deliver' | 'duplicate';
 }
 /**
+ * Starts shoppers, who put an item into every cart, and then read carts, add items and check
+ * out until the run ends. They replace any shoppers that were started before.
+ */
+export interface ShopForm {
+  /**
+   * The number of carts. Their keys are cart-0, cart-1 and so on.
+   */
+  carts: number;
+  /**
+   * The mean rate of reads and writes together. 0 stops the shoppers.
+   */
+  requests_per_second: number;
+  /**
+   * Gives each cart a home zone. This share of its visits comes through another zone, as from
+   * a second device. If omitted, each request goes to a random node.
+   */
+  away?: number | null;
+  /**
+   * Fills the carts at once: machines need no service time until every cart has an item.
+   */
+  prefill?: boolean | null;
+}
+/**
+ * Ends network partitions, and no other fault. `{}` ends all of them.
+ */
+export interface ReconnectForm {
+  /**
+   * Ends only the cuts of which exactly these nodes were one side. A link that another cut
+   * covers stays cut.
+   */
+  nodes?: string[] | null;
+}
+/**
+ * Changes the rate of the latest `shop`. Its carts and shoppers stay the same.
+ */
+export interface TrafficForm {
+  /**
+   * The mean rate of reads and writes together, if no read fails. 0 stops the shoppers.
+   */
+  requests_per_second: number;
+}
+/**
  * A condition on the state of the run. Give exactly one field.
  */
 export interface PredicateForm {
@@ -990,48 +1032,6 @@ export interface LatencyForm {
  */
 export interface InvariantsForm {
   ok: boolean;
-}
-/**
- * Starts shoppers, who put an item into every cart, and then read carts, add items and check
- * out until the run ends. They replace any shoppers that were started before.
- */
-export interface ShopForm {
-  /**
-   * The number of carts. Their keys are cart-0, cart-1 and so on.
-   */
-  carts: number;
-  /**
-   * The mean rate of reads and writes together. 0 stops the shoppers.
-   */
-  requests_per_second: number;
-  /**
-   * Gives each cart a home zone. This share of its visits comes through another zone, as from
-   * a second device. If omitted, each request goes to a random node.
-   */
-  away?: number | null;
-  /**
-   * Fills the carts at once: machines need no service time until every cart has an item.
-   */
-  prefill?: boolean | null;
-}
-/**
- * Ends network partitions, and no other fault. `{}` ends all of them.
- */
-export interface ReconnectForm {
-  /**
-   * Ends only the cuts of which exactly these nodes were one side. A link that another cut
-   * covers stays cut.
-   */
-  nodes?: string[] | null;
-}
-/**
- * Changes the rate of the latest `shop`. Its carts and shoppers stay the same.
- */
-export interface TrafficForm {
-  /**
-   * The mean rate of reads and writes together, if no read fails. 0 stops the shoppers.
-   */
-  requests_per_second: number;
 }
 export interface StepForm {
   /**

@@ -3,10 +3,10 @@
 use std::fmt::Write as _;
 
 use crate::base::time::Span;
+use crate::settings::json::{Json, object};
 use crate::sim::experiment::Table;
 use crate::sim::experiment::staleness::wars::{Model, percentile};
 use crate::sim::experiment::staleness::{Case, Environment, Played};
-use crate::sim::json::{Json, object};
 
 /// Of every thousand gets so many are to be fresh.
 const MOST: usize = 999;
@@ -123,7 +123,7 @@ fn to_json(row: &Row) -> Json {
         ),
     ];
     if let Some(published) = row.case.published() {
-        fields.push(("published", published.to_json()));
+        fields.push(("published", Json::of(&published.view())));
     }
     object(fields)
 }

@@ -14,7 +14,6 @@ use serde_json::{Value, json};
 
 use crate::base::rng::Rng;
 use crate::protocol::config::Profile;
-use crate::sim::scenario::Scenario;
 use faults::{CLASSES, DRAWN_ONE_IN};
 use reconnections::add_reconnections;
 use settings::network;
@@ -26,7 +25,7 @@ const PROBED_AT_MS: u64 = 72_000;
 /// What comes after the heal: time to agree again.
 const UNTIL_MS: u64 = 90_000;
 
-/// Returns the scenario that the swarm runs for a seed, for [`Scenario::from_json`].
+/// Returns the scenario that the swarm runs for a seed, as JSON.
 pub fn json(profile: Profile, seed: u64) -> String {
     let mut scenario: Value = serde_json::from_str(&text(seed)).unwrap_or_default();
     rush::add_load_shedding(seed, &mut scenario);
@@ -44,27 +43,9 @@ pub fn json(profile: Profile, seed: u64) -> String {
     scenario.to_string()
 }
 
-/// The scenario of a seed, without load shedding and reconnections.
-pub fn scenario(seed: u64) -> Scenario {
-    let drawn = text(seed);
-    Scenario::from_json(&drawn).unwrap_or_else(|refusal| {
-        panic!("what is drawn is in range, but seed {seed} is not: {refusal}\n{drawn}")
-    })
-}
-
-/// The same, as it would be written into a file.
-pub fn text(seed: u64) -> String {
+/// Returns the scenario of a seed, without load shedding and reconnections.
+fn text(seed: u64) -> String {
     text_with(seed, &classes(seed))
-}
-
-/// Returns the seed's scenario for nodes of this profile. Clients and faults are the same in all.
-pub fn text_in(profile: Profile, seed: u64) -> String {
-    if profile == Profile::Paper {
-        return text(seed);
-    }
-    let mut scenario: Value = serde_json::from_str(&text(seed)).unwrap_or_default();
-    scenario["config"]["profile"] = "production".into();
-    scenario.to_string()
 }
 
 /// The settings that a seed draws, told in a line: its nodes are counted.
@@ -159,6 +140,7 @@ impl Draw {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::sim::scenario::Scenario;
 
     #[test]
     fn each_class_of_faults_changes_what_happens() {
@@ -186,7 +168,7 @@ mod tests {
     #[test]
     fn whatever_is_drawn_is_a_scenario_and_a_seed_draws_the_same_again() {
         for seed in 0..300 {
-            scenario(seed);
+            Scenario::from_json(&text(seed)).unwrap_or_else(|error| panic!("seed {seed}: {error}"));
             assert_eq!(text(seed), text(seed));
         }
         assert_ne!(text(1), text(2));

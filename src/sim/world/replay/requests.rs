@@ -6,8 +6,8 @@ use crate::api::traces::{Backlog, Finding, TracedCall, TracedRequest, TracedSusp
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, RequestId};
 use crate::data::version::{Dot, Record};
+use crate::describe::kind::MessageKind;
 use crate::protocol::message::{Message, Notice};
-use crate::sim::kind::MessageKind;
 use crate::sim::load::FIRST_NUMBER;
 use crate::sim::log::{Hop, What};
 use crate::sim::op::{OpKind, OpRecord, Outcome};

@@ -2,8 +2,8 @@ use serde_json::json;
 
 use crate::api::news::{LearnedBy, Learning, NewsKind};
 use crate::base::id::NodeId;
+use crate::describe::kind::MessageKind;
 use crate::protocol::message::Notice;
-use crate::sim::kind::MessageKind;
 use crate::sim::log::{Hop, LogEvent, What};
 use crate::sim::world::World;
 use crate::sim::world::health::tests::{at, shop_with};
