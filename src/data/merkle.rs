@@ -73,6 +73,7 @@ pub fn record_hash(key: &Key, record: &Siblings) -> u64 {
     key.digest(&mut digest);
     digest.word(record.versions().len() as u64 | (record.versioning() as u64) << 32);
     record.versions().iter().for_each(|version| digest.word(version.hash()));
+    record.history_hash().into_iter().for_each(|hash| digest.word(hash));
     digest.value()
 }
 

@@ -256,6 +256,26 @@ mod tests {
     }
 
     #[test]
+    fn deleting_helps_only_if_values_are_larger_than_their_tombstones() {
+        use crate::data::version::{Actor, Clock, Content, Siblings, Version};
+        let record = |key: u8, content: Content| {
+            let version = Version::new(Clock::new([(Actor::default(), 1)]), content.into());
+            Write::Record { key: Key::new(&[key; 20]), siblings: Siblings::record(version) }
+        };
+        let value = |bytes| Content { value: vec![0; bytes].into(), ..Content::default() };
+        // A tombstone takes 124 bytes, or 160 if another node has deleted the key.
+        for (bytes, helps) in [(0, false), (150, false), (250, true)] {
+            let mut keeping = Keeping::new(Stored::default(), Format::Unstamped, 0, false);
+            (0..10).for_each(|key| keeping.apply(record(key, value(bytes)), &mut Vec::new()));
+            let restarted = Keeping::new(keeping.stored.clone(), Format::Unstamped, 0, false);
+            assert_eq!([keeping.is_half_freeable(), restarted.is_half_freeable()], [helps; 2]);
+            (0..5)
+                .for_each(|key| keeping.apply(record(key, Content::tombstone()), &mut Vec::new()));
+            assert!(!keeping.is_half_freeable(), "{bytes} bytes");
+        }
+    }
+
+    #[test]
     fn a_compaction_is_due_only_until_it_is_done() {
         for (bytes, is_damaged) in [(2 * GROWTH_BYTES, false), (10, true)] {
             let mut keeping = Keeping::new(Stored::default(), Format::Unstamped, bytes, is_damaged);

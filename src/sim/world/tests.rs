@@ -73,7 +73,9 @@ fn a_transfer_goes_around_a_key_that_its_receiver_refuses() {
         let mut world = world(config, script.clone(), 500.0);
         world.machines[1].node.as_mut().unwrap().set_limits(1, 9, 9);
         world.run_to_end();
-        assert!(!world.ring().is_moving());
+        let ring = world.ring();
+        let kept = ring.partitions().filter(|&it| ring.is_home(it, NodeId(0))).count();
+        assert_eq!(kept, usize::from(profile == "production"), "a last one waits for the key");
         assert_eq!(world.replicas(NodeId(0)).len(), 1, "the sender keeps the refused key");
     }
 }

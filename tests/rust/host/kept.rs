@@ -1,5 +1,6 @@
 //! Journals of the first release, which kept plain vector clocks, open in a ring of today.
 
+use dynamo_playground::Key;
 use dynamo_playground::data::version::Versioning;
 use dynamo_playground::host::{BadStart, Founding, Host, Start};
 use dynamo_playground::protocol::message::Reply;
@@ -30,7 +31,7 @@ fn kept_start(name: &str, config: &str) -> Start {
 fn the_journals_of_every_release_open_whole_and_every_node_gives_every_key() {
     [
         ".", "dotted", "settings", "c9286ce", "5d2960c", "5231e89", "68ead2f", "format-2",
-        "f505fc1", "31ccc51", "8a4de52", "b383f9d", "0826de5", "906b491",
+        "f505fc1", "31ccc51", "8a4de52", "b383f9d", "0826de5", "906b491", "9845da1",
     ]
     .map(kept_in)
     .into_iter()
@@ -58,6 +59,50 @@ fn assert_whole(mut ring: Loopback) {
         assert!(metadata.contains(r#"("owner", "ann")"#), "{metadata}");
         assert!(metadata.contains("application/json"), "{metadata}");
     }
+}
+
+#[test]
+fn graves_become_tombstones_on_their_replicas_and_outlast_an_older_backup() {
+    let config = r#"{ "partitioning": { "strategy": 3, "partitions": 16 } }"#;
+    let read = |file: &str| {
+        std::fs::read(format!("tests/fixtures/released/journals/graves/{file}.journal")).unwrap()
+    };
+    let place = |name| (kept_start(name, config), read(&format!("node-{name}")));
+    let mut ring = Loopback::of(["A", "B", "C", "D"].map(place).into(), 8);
+    for _ in 0..2 {
+        let stores = (0..4).map(|at| ring.host(at).view().store().clone());
+        let counts = stores.fold((0, 0), |sum, it| (sum.0 + it.len(), sum.1 + it.deleted()));
+        assert_eq!(counts, (3 * 12, 3 * 10), "each key is on three nodes, before any message");
+        assert_eq!(ring.host(0).view().floor(&Key::new(b"key-001")), 2);
+        ring.run(3_000);
+        (0..4).for_each(|at| ring.restart(at));
+    }
+    ring.kill(0);
+    *ring.journal(0) = read("node-A.before");
+    ring.open(0);
+    ring.run(35_000);
+    for n in 0..12 {
+        let expected = match n {
+            0 => vec!["again".into()],
+            11 => vec!["key-011".into()],
+            _ => vec![],
+        };
+        assert_eq!(ring.values(0, &format!("key-{n:03}")), Some(expected), "key {n}");
+    }
+}
+
+/// A ring of one node, which has updated `cart` in 40 starts, and has twice deleted `lock`.
+#[test]
+fn a_journal_with_histories_opens() {
+    let journal = include_bytes!("../../fixtures/histories.journal").to_vec();
+    let mut ring = Loopback::of(vec![(kept_start("A", r#"{ "n": 1 }"#), journal)], 1);
+    let records = ring.host(0).view().store().records();
+    let mut sizes: Vec<_> =
+        records.map(|(_, it)| (it.versions().len(), it.clock().entries().len())).collect();
+    sizes.sort();
+    assert_eq!(sizes, [(1, 1), (1, 40)]);
+    assert_eq!(ring.values(0, "cart"), Some(vec!["v39".into()]));
+    assert_eq!(ring.values(0, "lock"), Some(vec![]));
 }
 
 #[test]

@@ -212,6 +212,10 @@ impl Loopback {
     pub fn context(&mut self, at: usize, key: &str) -> Clock {
         let request = self.get(at, key);
         self.run(50);
+        // A read that finds no value waits for a dead replica until its timeout.
+        if self.reply(at, request).is_none() {
+            self.run(1_000);
+        }
         match self.reply(at, request) {
             Some(Reply::Got { context, .. }) => context.clock.clone(),
             other => panic!("a get of {key} is answered {other:?}"),

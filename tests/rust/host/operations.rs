@@ -22,6 +22,15 @@ fn a_journal_stores_n_r_and_w_and_refuses_another_n_or_partitioning() {
 }
 
 #[test]
+fn a_host_refuses_the_papers_profile_and_says_what_to_use() {
+    let now = Loopback::of(Vec::new(), 1).clock();
+    let mut options = start("A", Founding::Found);
+    options.config = dynamo_playground::Config::default().into();
+    let error = Host::open(options, &[], now, 1).unwrap_err().to_string();
+    assert!(error.contains("Profile::Production.config()"), "{error}");
+}
+
+#[test]
 fn a_node_that_has_not_joined_may_try_another_n() {
     let mut ring = Loopback::of(vec![(start("B", Founding::Wait), Vec::new())], 1);
     ring.run(100);

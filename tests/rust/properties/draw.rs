@@ -99,6 +99,7 @@ fn reason() -> impl Strategy<Value = FailureReason> {
         TooLarge,
         Timeout,
         NotAMember,
+        NoPrimary,
     ])
 }
 

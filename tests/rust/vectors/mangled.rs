@@ -155,7 +155,7 @@ fn records() -> Vec<(&'static str, Vec<u8>)> {
             "siblings-of-one-clock",
             store(&[empty(&[[0, 0, 1]]), version(&[[0, 0, 1]], b"\x01v\0\0")]),
         ),
-        ("record-of-an-unknown-versioning", store_under(4, &[empty(&[[0, 0, 1]])])),
+        ("record-of-an-unknown-versioning", store_under(5, &[empty(&[[0, 0, 1]])])),
         (
             "version-of-an-event-its-clock-misses",
             store(&[[&[1, 0, 0, 0, 1, 0], [1, 0, 1].as_slice(), &EMPTY].concat()]),
