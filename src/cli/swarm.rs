@@ -112,7 +112,7 @@ pub fn swarm(arguments: &SwarmArguments) -> ExitCode {
             let (verdict, world) = tried_in(*profile, seed, *events, *paranoid);
             if let Some(broken) = &verdict.broken {
                 progress.say(&format!("seed {seed} violates {}: {}", broken.check, broken.why));
-                progress.say(&format!("  settings: {}", draw::knobs(seed)));
+                progress.say(&format!("  settings: {}", draw::knobs(*profile, seed)));
                 progress.say(&format!("  faults: {}", verdict.classes.join(", ")));
                 progress.say(&format!(
                     "  reproduce with: {} replay {seed}{flag} --until-break",

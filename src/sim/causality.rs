@@ -48,6 +48,8 @@ struct Made {
     oldest: usize,
     /// One of all that were made is lost.
     has_lost: bool,
+    /// A record of the key has had a history, so tombstones may have been merged (D11).
+    has_history: bool,
 }
 
 #[derive(Clone, Debug)]
@@ -211,7 +213,9 @@ impl Causality {
         };
         let Some(made) = self.keys.get_mut(key) else { return };
         let old = old.map_or(&[][..], |old| old.versions());
-        for version in old {
+        made.has_history |= new.history().is_some();
+        let may_be_merged = made.has_history;
+        for version in old.iter().filter(|it| !(may_be_merged && it.content.is_tombstone)) {
             self.wrongs.false_dominance += u64::from(made.is_now_lost(version.dot, new));
         }
         // What was there before was held against what else was. Each of the others is held against
@@ -231,6 +235,10 @@ impl Causality {
     /// A coordinator that keeps a replica or a hint has it now, with this version or without.
     pub fn on_kept(&mut self, key: &Key, dot: Dot, held: &Siblings) {
         if let Some(made) = self.keys.get_mut(key) {
+            made.has_history |= held.history().is_some();
+            if made.has_history && held.tombstones() > 0 {
+                return;
+            }
             self.wrongs.false_dominance += u64::from(made.is_now_lost(dot, held));
         }
     }
@@ -278,6 +286,10 @@ impl Made {
             known.is_none_or(|known| known.is_vague || has(&known.past, slot))
         };
         if self.versions[slot].is_lost || left.versions().iter().any(may_replace) {
+            return false;
+        }
+        // A tombstone that was merged into a history still supersedes what its client had seen.
+        if self.has_history && self.versions.iter().any(|it| it.is_vague || has(&it.past, slot)) {
             return false;
         }
         self.versions[slot].is_lost = true;

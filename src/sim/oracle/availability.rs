@@ -37,6 +37,8 @@ pub(crate) struct Situation {
     pub reachable: Vec<NodeId>,
     /// The nodes that have responded.
     pub responders: Vec<NodeId>,
+    /// Whether the coordinator has reported a failure, before the client's own timeout.
+    pub has_heard_failure: bool,
     /// An upper bound for the time that the request's messages and disk writes take.
     pub transit: Span,
 }
@@ -84,12 +86,13 @@ impl Situation {
     }
 
     /// Returns whether a read that has `reached` so many primaries could say "not found" (D33). If
-    /// one is silent, that is decided at the timeout, which leaves no time for a blocking repair.
+    /// one is silent, that is decided at the timeout, which leaves no time for a blocking repair or for
+    /// a flush before the reply.
     fn knows_absence(&self, reached: usize) -> bool {
         let primaries = &self.placement.primaries;
         match reached + common(primaries, &self.suspected) == primaries.len() {
             true => reached > 0,
-            false => reached >= self.need && !self.is_repair_blocking,
+            false => reached >= self.need && !self.is_repair_blocking && self.has_heard_failure,
         }
     }
 

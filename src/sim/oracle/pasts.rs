@@ -10,7 +10,8 @@ pub const DOMINANCE: Rule = Rule {
     name: "no-false-dominance",
     class: CheckClass::Always,
     paper: "§4.4",
-    says: "a write supersedes only versions that its client had seen",
+    says: "a write supersedes only versions that its client had seen, apart from tombstones that a \
+        node merges",
     promised: "with `dotted`, until a disk is rolled back without `safe_recovery`",
 };
 

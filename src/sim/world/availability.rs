@@ -184,9 +184,11 @@ impl World {
 
     /// A request that is too large or finds a table full says nothing about availability.
     pub(super) fn follow_failure(&mut self, op: usize, reason: FailureReason) {
-        if !matches!(reason, FailureReason::TooFewHealthy | FailureReason::Timeout) {
-            self.seen.open_requests.retain(|request| request.op != op);
-        }
+        use FailureReason::{NoPrimary, Timeout, TooFewHealthy};
+        self.seen.open_requests.retain_mut(|request| {
+            request.situation.has_heard_failure |= request.op == op;
+            request.op != op || matches!(reason, TooFewHealthy | Timeout | NoPrimary)
+        });
     }
 
     pub(super) fn judge_request(&mut self, op: usize) {

@@ -49,8 +49,8 @@ fn text(seed: u64) -> String {
 }
 
 /// The settings that a seed draws, told in a line: its nodes are counted.
-pub fn knobs(seed: u64) -> String {
-    let mut scenario: Value = serde_json::from_str(&json(Profile::Paper, seed)).unwrap_or_default();
+pub fn knobs(profile: Profile, seed: u64) -> String {
+    let mut scenario: Value = serde_json::from_str(&json(profile, seed)).unwrap_or_default();
     let config = &mut scenario["config"];
     let nodes = config["nodes"].as_array().map_or(0, Vec::len);
     config["nodes"] = nodes.into();
