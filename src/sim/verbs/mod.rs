@@ -146,7 +146,7 @@ macro_rules! verbs {
         }
 
         impl EntryForm {
-            /// Returns the name of the entry's command, or `expect`. Fails unless it has exactly one.
+            /// Returns the name of its command, or `expect`. Fails unless it has exactly one.
             pub fn word(&self) -> Result<&'static str, BadInput> {
                 let words = [
                     $((stringify!($verb), self.$verb.is_some()),)+

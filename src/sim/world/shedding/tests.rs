@@ -29,7 +29,6 @@ fn a_burst_is_served_and_only_a_queue_that_stays_slow_refuses() {
     let config =
         json!({ "nodes": 1, "service_ms": 10, "replica_timeout_ms": 400, "load_shedding": true });
     let text = json!({ "version": 1, "config": config, "script": script, "until_ms": 3_000 });
-    assert_eq!(Scenario::from_json(&text.to_string()).unwrap_err().path, "config.load_shedding");
     let mut world = World::from_scenario(&Scenario::from_json(&text.to_string()).unwrap());
     world.run_to_end();
     let refused = world.ops().iter().filter(|op| op.outcome != Outcome::Ok);
