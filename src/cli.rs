@@ -8,7 +8,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Parser, Subcommand, ValueEnum};
-use dynamo_playground::BadInput;
+use dynamo_playground::settings::bad_input::BadInput;
 use dynamo_playground::sim::experiment::runner::{self, Options};
 use dynamo_playground::sim::experiment::staleness::ENVIRONMENTS;
 use dynamo_playground::sim::report::{self, Report, Verdict};

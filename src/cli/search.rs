@@ -7,8 +7,8 @@ use std::sync::{Condvar, Mutex};
 use std::thread;
 
 use clap::Args;
-use dynamo_playground::BadInput;
 use dynamo_playground::api::{SearchResult, SearchVerdict};
+use dynamo_playground::settings::bad_input::BadInput;
 use dynamo_playground::sim::search::{self, Ledger, Options, Search};
 
 use super::shell::program;
