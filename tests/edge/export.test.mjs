@@ -21,8 +21,8 @@ const sortedLines = (text) => text.trim().split('\n').sort();
 /** Earlier releases exported a tombstone that stood beside a value. */
 const withoutTombstones = (text) => text.replaceAll('{"deleted":true},', '');
 
-async function emptyNode(t) {
-  const one = new Member(t, 'A', { port: await freePort(), data: folder(t), flags: ['--n', '1'] });
+async function emptyNode(t, flags = ['--n', '1']) {
+  const one = new Member(t, 'A', { port: await freePort(), data: folder(t), flags });
   await one.start();
   return one.client;
 }
@@ -148,7 +148,7 @@ test('an export without keys replaces only a file without keys', async (t) => {
 });
 
 test('a ring without keys and with too few members for a read has no export', async (t) => {
-  const [{ client }] = await ringOf(t, ['A']);
+  const client = await emptyNode(t, []);
   const { status, text } = await client.ask('GET', '/export');
   assert.equal(status, 503);
   assert.match(text, /no keys and only 1 member, too few for a read \(R = 2\)/);

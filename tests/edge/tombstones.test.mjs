@@ -2,15 +2,22 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { ringOf, SUSPECT_SOON } from './support/members.mjs';
+import { Member, NO_GRACE, ringOf, SUSPECT_SOON } from './support/members.mjs';
 import { ring, statusWhen, tryRing } from './support/operator.mjs';
-
-const statusOf = (client) => statusWhen(client, () => true);
+import { folder } from './support/programs.mjs';
+import { freePort } from './support/ring.mjs';
 
 test('kept tombstones are counted apart, and are no siblings', async (t) => {
-  const timers = 'reap_after_ms=1000';
-  const [{ client, process }] = await ringOf(t, ['A'], { flags: ['--n', '1'], timers });
-  assert.equal(process.out.match(/reap_after_ms is ignored/g).length, 1);
+  const timers = `${NO_GRACE},reap_after_ms=1000`;
+  const a = new Member(t, 'A', {
+    port: await freePort(),
+    data: folder(t),
+    flags: ['--n', '1'],
+    timers,
+  });
+  await a.start();
+  const { client } = a;
+  assert.equal(a.process.out.match(/reap_after_ms is ignored/g).length, 1);
 
   assert.equal((await client.delete('never')).status, 204);
   assert.equal((await client.get('never')).context, null);
@@ -79,5 +86,5 @@ test('a node that is full of small keys advises more room, which ends a removal'
   await a.process.stop();
   await a.configure({ flags: ['--store-mib', '4'] }).start();
   await b.process.said(/it holds no data and can be stopped/, 90_000);
-  assert.equal((await statusOf(a.client)).keys, 1_400);
+  assert.equal((await ring(a.client, ['keys'])).stdout.match(/^\d+\.+$/gm).length, 1_400);
 });

@@ -28,10 +28,11 @@ function causeText(names: string[], node?: FullNode): string {
   const [disks, are] = names.length === 1 ? ['disk', 'is'] : ['disks', 'are'];
   const full = `${listed(names)} ${are} full`;
   // A delete leaves a tombstone, which is as large as the record of a small value.
+  // A new node is not advised, because it need not relieve the node for which a transfer waits.
   const remedies = (room: string): string =>
     node?.deleting_helps
-      ? `delete some keys, ${room}, or add a node`
-      : `${room}, add a node, or copy the data into a new ring`;
+      ? `delete some keys, or ${room}`
+      : `${room}, or copy the data into a new ring`;
   switch (node?.cause) {
     case 'limit':
       return (
@@ -43,7 +44,7 @@ function causeText(names: string[], node?: FullNode): string {
     case 'no-space':
       return `the ${disks} of ${full}, without room even to record a delete; free space there`;
     default:
-      return `${full}; check the free space and the storage limit there, or add a node`;
+      return `${full}; check the free space and the storage limit there`;
   }
 }
 

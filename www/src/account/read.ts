@@ -19,7 +19,10 @@ export function readAccount(facts: Facts, view: KeyView, read: OpView): KeySente
     const holders = holdersOf(copiesOf(facts, view, view.alive));
     // A rejection has named the absence of the node that the client contacted.
     const unnamed = holders.filter((name) => read.outcome !== 'refused' || name !== read.via);
-    const mayRetry = read.outcome !== 'pending' && canBeRead(facts);
+    // Real nodes reject a read that finds nothing until one of the key's replicas is back.
+    const isFutile =
+      facts.snap.live && !replicasOf(facts, view).some((name) => isReachable(facts, name));
+    const mayRetry = read.outcome !== 'pending' && canBeRead(facts) && !isFutile;
     const optional = [absentText(facts, unnamed), mayRetry ? retry : ''];
     return { harm, required, optional };
   }
