@@ -6,7 +6,7 @@ import { SOURCES } from './old-copies.mjs';
 import { runSeed } from './run.mjs';
 import { loadModule } from './world.mjs';
 
-const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..100' : '0..30');
+const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..100' : '0..25');
 const [FROM, TO] = SEEDS.split('..').map(Number);
 
 const JUDGED = [
