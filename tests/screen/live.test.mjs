@@ -37,7 +37,7 @@ test('the live ring says nothing false to random visitors', async () => {
 
 const DEFAULT_RING = { seed: 0, hosts: 'worker', settings: settingsOf(0) };
 
-test('the main button merges a cart with a tombstone beside it', () =>
+test('the main button treats a cart with a tombstone beside it as one version', () =>
   withVisit(DEFAULT_RING, async (one) => {
     const press = () => one.press();
     const send = (kind, value) => () => one.run(kind, () => one.form.send(kind, CART, value));

@@ -47,6 +47,10 @@ export function settingsOf(seed) {
   };
 }
 
+/** A tombstone beside a value is no sibling. */
+const asClientsSee = (versions) =>
+  versions.filter(({ version }) => !version.deleted || versions.every((it) => it.version.deleted));
+
 export class Visit {
   log = [];
   erasedAt = 0;
@@ -130,9 +134,10 @@ export class Visit {
       latest.status.members.some((one) => one.name === name && one.membership === 'member');
     const ownerOf = (id) => (isMember(nameOf(id)) ? nameOf(id) : 'a former member');
     const copies = disks.flatMap(({ report }) => report.key.copies);
-    const newest = newestVersions(
-      copies.flatMap(({ versions }) => versions.map(({ stamp }) => stamp)),
-    );
+    const all = copies.flatMap(({ versions }) => versions);
+    const unsuperseded = newestVersions(all.map(({ stamp }) => stamp));
+    const siblings = asClientsSee(all.filter(({ stamp }) => unsuperseded.includes(stamp)));
+    const newest = siblings.map(({ stamp }) => stamp);
     this.hasHadHint ||= copies.some(({ hint_for }) => hint_for !== null);
     const nodes = disks.map(({ machine, report, status }) => [
       machine.name,
@@ -149,7 +154,7 @@ export class Visit {
         knows: status.members.map(({ name }) => name),
         copies: report.key.copies.map(({ hint_for, versions }) => ({
           hintFor: hint_for === null ? undefined : ownerOf(hint_for),
-          versions: versions.map(({ stamp, version }) => ({
+          versions: asClientsSee(versions).map(({ stamp, version }) => ({
             id: stamp,
             value: version.value,
             isNewest: newest.includes(stamp),
