@@ -97,7 +97,10 @@ test('a cart stays writable once all its replicas are suspected', () =>
     for (const one of world.machines) if (replicas.includes(one.id)) oracle.stop(one);
     expect((await ask(world, via, { kind: 'get', key: 'cart' })).outcome).toBe('timeout');
     await world.scheduler.pass(15_000);
-    expect(await ask(world, via, { kind: 'get', key: 'cart' })).toMatchObject({
+    expect((await ask(world, via, { kind: 'get', key: 'cart' })).reason).toBe('no primary');
+    expect(
+      await ask(world, via, { kind: 'get', key: 'cart', trustsFallbacks: true }),
+    ).toMatchObject({
       outcome: 'ok',
       values: [],
     });
