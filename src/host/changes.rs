@@ -9,9 +9,9 @@
 use crate::base::id::NodeId;
 use crate::data::version::Record;
 use crate::data::version::Versioning::{self, Dotted, LastWriteWins, RecordClock, VectorClock};
-use crate::host::journal;
 use crate::host::start::{BadStart, Start};
 use crate::protocol::message::{Stored, Write};
+use crate::wire::journal;
 
 /// Checks the settings of `start` against what `journal` adds up to, and converts its records.
 ///

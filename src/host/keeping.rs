@@ -5,9 +5,9 @@
 //! was when the node started: a node that starts often would never write it anew.
 
 use crate::base::blob::Key;
-use crate::host::journal::{self, Format, Writer};
 use crate::protocol::message::{Replication, Stored, Write};
 use crate::protocol::modes::Modes;
+use crate::wire::journal::{self, Format, Writer};
 
 /// What a journal adds up to, and the sizes of both, in bytes.
 #[derive(Debug, Default)]

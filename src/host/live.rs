@@ -35,7 +35,6 @@ use crate::host::actors::ActorNumbers;
 use crate::host::changes;
 use crate::host::commit::{Commit, Leaving};
 use crate::host::founders::{Founder, founding_view};
-use crate::host::journal;
 use crate::host::keeping::Keeping;
 use crate::host::scan::Scans;
 use crate::host::start::{BadStart, Founding, Start, check_zone};
@@ -46,6 +45,7 @@ use crate::protocol::message::{
     Admin, ClientReply, Input, Message, Notice, Origin, Outbox, Recovered, Write,
 };
 use crate::wire::fullness::Fullness;
+use crate::wire::journal;
 use crate::wire::probe::Repairs;
 use crate::wire::refusal::RefusalMessage;
 use crate::wire::removal::RemovalMessage;

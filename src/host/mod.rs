@@ -29,7 +29,6 @@ mod tests;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 pub(crate) mod trace;
 
-pub use crate::wire::journal;
 pub use commit::{Append, Leaving, packed};
 pub use live::conflicts::Conflict;
 pub use live::removal::RemovalError;

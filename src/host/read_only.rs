@@ -30,10 +30,7 @@ fn is_promise(message: &Message) -> bool {
     match message {
         Message::Stored { refused, .. } => refused.is_none(),
         Message::Forwarded { reply, .. } => matches!(**reply, Reply::Put { .. }),
-        Message::HandedOver { accepted, .. }
-        | Message::Transferred { accepted, .. }
-        | Message::Buried { accepted, .. } => *accepted,
-        Message::Bury { .. } => true,
+        Message::HandedOver { accepted, .. } | Message::Transferred { accepted, .. } => *accepted,
         _ => false,
     }
 }

@@ -6,8 +6,8 @@ use std::rc::Rc;
 use crate::data::partitioning::Partitioning;
 use crate::data::version::Versioning;
 use crate::data::zones::skeleton;
-use crate::host::journal::BadJournal;
 use crate::protocol::config::{Config, Profile};
+use crate::wire::journal::BadJournal;
 use crate::wire::{self, Secret};
 
 const ZONE_BYTES_MAX: usize = 64;

@@ -8,12 +8,12 @@ use crate::base::digest::Digest;
 use crate::base::id::NodeId;
 use crate::base::prose::list;
 use crate::base::time::Instant;
-use crate::data::version::{Actor, Causality, Clock, Record, Version};
+use crate::data::version::{Actor, Record, Version};
 use crate::data::view::Member;
 use crate::describe::notice::{Names, of_notice};
 use crate::describe::versions::{clock, ends, version};
 use crate::host::Host;
-use crate::inspect::views::{generations, merged, quorum, suspicion};
+use crate::inspect::views::{merged, quorum, suspicion};
 use crate::protocol::config::Config;
 use crate::protocol::message::{ClientReply, FailureReason, Notice, Reply};
 use crate::wire;
@@ -163,10 +163,7 @@ impl<'h> PeerView<'h> {
     }
 
     /// Describes where a key belongs, and this node's copies of it.
-    ///
-    /// A node keeps no history, so the client passes the names and clocks of its own `writes`,
-    /// oldest first, to learn which of them are superseded.
-    pub fn key_view(&self, name: &str, writes: &[(String, Clock)]) -> api::KeyView {
+    pub fn key_view(&self, name: &str) -> api::KeyView {
         let (key, view) = (Key::new(name.as_bytes()), self.host.view());
         let partition = view.ring().partition_of(key.position());
         let step = |(place, &node)| {
@@ -192,9 +189,6 @@ impl<'h> PeerView<'h> {
             })
         };
         let alive = merged(copies.iter().map(|&(_, record)| &**record));
-        let supersedes = |new: &Clock, old: &Clock| new.compare(old) == Causality::After;
-        let past =
-            writes.iter().filter(|(_, old)| alive.iter().any(|new| supersedes(&new.clock, old)));
         api::KeyView {
             key: name.into(),
             position: format!("{:032x}", key.position().0),
@@ -203,7 +197,7 @@ impl<'h> PeerView<'h> {
             walk: (1..).zip(view.ring().homes(partition)).filter_map(step).collect(),
             alive: self.shown(&alive),
             holders: copies.iter().filter_map(holder).collect(),
-            superseded: generations(past.map(|(name, clock)| (name.clone(), clock)), supersedes),
+            superseded: Vec::new(),
         }
     }
 

@@ -226,7 +226,7 @@ fn lots(view: &View, node: NodeId) -> Rng {
 ///
 /// It holds function pointers so that the simulator's modules contain only their own planner.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Planner {
+pub struct Planner {
     /// Takes the view after the change, and the member that needs tokens, if there is one.
     moves: fn(&View, Option<NodeId>, &mut Rng) -> Vec<Move>,
     is_balanced: fn(&View) -> bool,
@@ -236,7 +236,7 @@ impl Planner {
     /// Gives each member equally many tokens, chosen at random, as the paper does.
     pub const BY_TOKENS: Planner = Planner { moves: moves_by_tokens, is_balanced: |_| true };
     /// Gives each member about equally many replicas, however the tokens were placed before (D10).
-    /// It leaves a ring with several zones to [`Planner::BY_TOKENS`], as released scenarios expect.
+    /// It leaves a ring with several zones to [`Planner::BY_TOKENS`], as stored scenarios expect.
     pub const BY_REPLICAS: Planner = Planner {
         moves: |view, newcomer, rng| match balance::spans_zones(view) {
             true => moves_by_tokens(view, newcomer, rng),
@@ -258,7 +258,8 @@ impl Planner {
         if (self.is_balanced)(&view) { view } else { balance::refounded(&view) }
     }
 
-    /// See [`with_join`].
+    /// The view after a node has joined: a member from here on, with tokens of its own where a token
+    /// map is known (§6.2). `founds`: nobody else is known, so every token is its own.
     pub fn with_join(
         self,
         view: &View,
@@ -286,12 +287,12 @@ impl Planner {
         self.plan(entries, Some(newcomer.node), lots(view, newcomer.node))
     }
 
-    /// See [`with_share`].
+    /// The view after a member that owns too little has stolen its share of tokens.
     pub fn with_share(self, view: &View, node: NodeId) -> Result<View, BadView> {
         self.plan(view.entries().clone(), Some(node), lots(view, node))
     }
 
-    /// See [`with_leave`].
+    /// The view after a member has left, and its tokens have gone to the others.
     pub fn with_leave(self, view: &View, node: NodeId, told: Told) -> Result<View, BadView> {
         let mut entries = view.entries().clone();
         if let Some(member) = view.member(node) {
@@ -330,27 +331,6 @@ fn moves_by_tokens(view: &View, newcomer: Option<NodeId>, rng: &mut Rng) -> Vec<
         Some(node) => plan::steal(&view.dealt(), &view.weights(), node, rng),
         None => plan::hand_out(&view.dealt(), &view.weights(), rng),
     }
-}
-
-/// The view after a node has joined: a member from here on, with tokens of its own where a token
-/// map is known (§6.2). `founds`: nobody else is known, so every token is its own.
-pub fn with_join(
-    view: &View,
-    newcomer: &Newcomer,
-    founds: bool,
-    told: Told,
-) -> Result<View, BadView> {
-    Planner::BY_TOKENS.with_join(view, newcomer, founds, told)
-}
-
-/// The view after a member that owns too little has stolen its share of tokens.
-pub fn with_share(view: &View, node: NodeId) -> Result<View, BadView> {
-    Planner::BY_TOKENS.with_share(view, node)
-}
-
-/// The view after a member has left: its tokens go at random, and evenly, to the others.
-pub fn with_leave(view: &View, node: NodeId, told: Told) -> Result<View, BadView> {
-    Planner::BY_TOKENS.with_leave(view, node, told)
 }
 
 /// Returns the view after a member has moved to another address.

@@ -323,25 +323,7 @@ impl Peer {
 
     #[wasm_bindgen(js_name = keyView, unchecked_return_type = "KeyView")]
     pub fn key_view(&self, key: &str) -> Result<JsValue, JsError> {
-        self.key_history(key, Vec::new(), Vec::new())
-    }
-
-    /// Like `keyView`, and finds out which of a client's writes of the key are superseded. Takes
-    /// their names and the contexts that they returned, oldest first.
-    #[wasm_bindgen(js_name = keyHistory, unchecked_return_type = "KeyView")]
-    pub fn key_history(
-        &self,
-        key: &str,
-        names: Vec<String>,
-        contexts: Vec<String>,
-    ) -> Result<JsValue, JsError> {
-        let mut writes = Vec::new();
-        for (name, text) in names.into_iter().zip(contexts) {
-            let context =
-                wire::context_from_text(&text, &Key::new(key.as_bytes())).map_err(said)?;
-            writes.push((name, context.clock));
-        }
-        to_js(&PeerView::new(&self.host).key_view(key, &writes))
+        to_js(&PeerView::new(&self.host).key_view(key))
     }
 
     #[wasm_bindgen(unchecked_return_type = "PeerState")]

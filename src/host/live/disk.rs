@@ -3,9 +3,9 @@
 use super::Host;
 use crate::base::time::Now;
 use crate::host::commit::Append;
-use crate::host::journal::Format;
 use crate::protocol::message::Input;
 use crate::wire::fullness::Fullness;
+use crate::wire::journal::Format;
 
 impl Host {
     /// Says whether the disk is nearly full. The node then refuses puts, and accepts deletes.

@@ -3,7 +3,7 @@
 
 use super::Host;
 use crate::api::check::JournalDamage;
-use crate::host::journal::Verifier;
+use crate::wire::journal::Verifier;
 
 #[derive(Debug)]
 pub(super) struct Scrub {

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{Planner, Told, with_join};
+use super::{Planner, Told};
 use crate::base::id::NodeId;
 use crate::base::rng::Rng;
 use crate::base::time::WallTime;
@@ -93,7 +93,7 @@ fn rings_of_earlier_releases_and_merged_views_become_balanced() {
         let mut view = founded(4 + rng.index(9), 128, 3);
         for id in 100..101 + rng.index(10) as u32 {
             view = match seed % 2 {
-                0 => with_join(&view, &newcomer(id), false, TOLD).unwrap(),
+                0 => Planner::BY_TOKENS.with_join(&view, &newcomer(id), false, TOLD).unwrap(),
                 _ => {
                     let [one, other] = [id, id + 100].map(|id| Rc::new(joined(&view, id)));
                     (*merged(&one, &other)).clone()

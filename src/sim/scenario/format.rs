@@ -2,6 +2,7 @@
 //! the module `script` gives them meaning.
 
 use super::guide::GuideForm;
+use super::labels::Labels;
 use crate::settings::bad_input::BadInput;
 use crate::settings::config_form::ConfigForm;
 use crate::settings::form::{Form, list, object};
@@ -40,6 +41,9 @@ object! {
         /// Whether a reader's fault or request outside a task of the guide is a detour, which the
         /// page explains and then undoes. Default: false, so that it becomes part of the run.
         detours: Option<bool> = default,
+        /// The numbers to show in place of positions of `hash_space`, such as {"512": "1/8"}.
+        /// They do not affect the run.
+        position_labels: Option<Labels> = default,
     }
 }
 

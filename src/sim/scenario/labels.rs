@@ -1,30 +1,28 @@
 //! `position_labels`: the numbers that an exercise gives to the positions of `hash_space`.
-//!
-//! Labels are only displayed, so they stay in the JSON and are no part of [`ScenarioForm`].
 
-use super::format::ScenarioForm;
 use crate::settings::bad_input::{BadInput, quoted};
-use crate::settings::form::{read, refused};
+use crate::settings::form::{Form, read, refused};
 use crate::settings::json::Json;
 use crate::settings::positions::HashSpaceForm;
 use crate::settings::scalar::Text;
 
-pub(super) const FIELD: &str = "position_labels";
 pub(super) const LABEL_BYTES_MAX: usize = 200;
 
-/// Reads a scenario, and checks its labels if it has any.
-pub(super) fn read_form(json: &Json) -> Result<ScenarioForm, BadInput> {
-    let (Json::Object(fields), Some(labels)) = (json, json.get(FIELD)) else { return read(json) };
-    let others = fields.iter().filter(|(name, _)| name != FIELD).cloned().collect();
-    let form: ScenarioForm = read(&Json::Object(others))?;
-    check(labels, form.config.hash_space).map_err(|refusal| refusal.under(FIELD))?;
-    Ok(form)
+/// The text for each position, which is still a name of the JSON here.
+#[derive(Clone, Debug, Default)]
+pub struct Labels(Vec<(String, Json)>);
+
+impl Form for Labels {
+    fn read(&mut self, json: &Json) -> Result<(), BadInput> {
+        let Json::Object(labels) = json else {
+            return refused(json, "an object with a text for each position");
+        };
+        self.0.clone_from(labels);
+        Ok(())
+    }
 }
 
-fn check(labels: &Json, space: Option<HashSpaceForm>) -> Result<(), BadInput> {
-    let Json::Object(labels) = labels else {
-        return refused(labels, "an object with a text for each position");
-    };
+pub(super) fn check(Labels(labels): &Labels, space: Option<HashSpaceForm>) -> Result<(), BadInput> {
     let Some(HashSpaceForm(low, high)) = space else {
         return Err(super::tokens::without_hash_space(""));
     };

@@ -65,7 +65,7 @@ impl Scenario {
     }
 
     fn from_value(json: Json) -> Result<Scenario, BadInput> {
-        build(labels::read_form(&json)?, json)
+        build(form::read(&json)?, json)
     }
 
     pub fn given(&self) -> usize {
@@ -263,6 +263,10 @@ fn command_form(json: &Json) -> Result<EntryForm, BadInput> {
 }
 
 fn build(form: ScenarioForm, json: Json) -> Result<Scenario, BadInput> {
+    if let Some(labels) = &form.position_labels {
+        let checked = labels::check(labels, form.config.hash_space);
+        checked.map_err(|refusal| refusal.under("position_labels"))?;
+    }
     let (nodes, mut names) = settings::nodes(&form.config)?;
     let seed = form.seed.as_ref().map_or(String::new(), |seed| seed.0.clone());
     let salt = Rng::stream(&seed, "tokens").next_u64();

@@ -9,7 +9,7 @@ use serde_json::Value;
 
 use super::format::{FormatVersion, SCRIPT_MAX, ScenarioForm, Script};
 use super::guide::{Few, SPEED_MS, Section, Speed, Words};
-use super::labels;
+use super::labels::{LABEL_BYTES_MAX, Labels};
 use crate::data::hash_space::GIVEN_TOKENS_MAX;
 use crate::protocol::config::ReadRepair;
 use crate::settings::config_form::{NODES_MAX, NodeForm, NodesForm};
@@ -99,6 +99,10 @@ schema! {
     impl[] Metadata, "Metadata", |_| {
         json_schema!({ "type": "object", "additionalProperties": { "type": "string" } })
     };
+    impl[] Labels, "PositionLabels", |_| {
+        let label = json_schema!({ "type": "string", "minLength": 1, "maxLength": LABEL_BYTES_MAX });
+        json_schema!({ "type": "object", "additionalProperties": label })
+    };
     impl[] ReadRepair, "ReadRepair", |_| json_schema!({ "enum": [true, false, "blocking"] });
     impl[] NodesForm, "Nodes", |generator| {
         let node = generator.subschema_for::<NodeForm>();
@@ -145,14 +149,6 @@ fn fixed<T: Fixed>() -> Schema {
 fn generated() -> String {
     let mut schema = schemars::schema_for!(ScenarioForm);
     schema.insert("title".into(), "A scenario of the Dynamo playground".into());
-    schema.ensure_object()["properties"][labels::FIELD] = serde_json::json!({
-        "description": "The numbers to show in place of positions of `hash_space`, such as \
-                        {\"512\": \"1/8\"}. They do not affect the run.",
-        "type": "object",
-        "additionalProperties": {
-            "type": "string", "minLength": 1, "maxLength": labels::LABEL_BYTES_MAX
-        }
-    });
     let mut text = serde_json::to_string_pretty(&schema).expect("a schema is JSON");
     text.push('\n');
     text

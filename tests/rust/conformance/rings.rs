@@ -7,7 +7,7 @@ use dynamo_playground::base::time::WallTime;
 use dynamo_playground::data::partitioning::{Partitioning, Range};
 use dynamo_playground::data::ring::{Ring, deal};
 use dynamo_playground::data::view::{Member, View, WEIGHT_ONE};
-use dynamo_playground::protocol::membership::{Told, with_join, with_leave};
+use dynamo_playground::protocol::membership::{Planner, Told};
 use dynamo_playground::protocol::message::Newcomer;
 use serde_json::{Value, json};
 
@@ -78,11 +78,11 @@ pub fn joined(view: &View, node: NodeId) -> View {
     let empty: std::rc::Rc<str> = "".into();
     let (zone, name, address) = (empty.clone(), empty.clone(), empty);
     let newcomer = Newcomer { node, weight: WEIGHT_ONE, zone, name, address };
-    with_join(view, &newcomer, false, TOLD).expect("there is room")
+    Planner::BY_TOKENS.with_join(view, &newcomer, false, TOLD).expect("there is room")
 }
 
 pub fn left(view: &View, node: NodeId) -> View {
-    with_leave(view, node, TOLD).expect("a smaller ring is a ring")
+    Planner::BY_TOKENS.with_leave(view, node, TOLD).expect("a smaller ring is a ring")
 }
 
 /// Each partition of the ring after a change, with the one before that it lies in.

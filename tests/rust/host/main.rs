@@ -9,9 +9,10 @@ mod operations;
 mod restore;
 
 use dynamo_playground::data::partitioning::Partitioning;
-use dynamo_playground::host::{BadStart, Founding, Host, Refused, Start, journal};
+use dynamo_playground::host::{BadStart, Founding, Host, Refused, Start};
 use dynamo_playground::protocol::message::{FailureReason, Reply};
 use dynamo_playground::wire::Secret;
+use dynamo_playground::wire::journal;
 
 use loopback::{Loopback, start, start_with};
 

@@ -2,8 +2,9 @@
 
 use dynamo_playground::base::time::Span;
 use dynamo_playground::data::version::Clock;
-use dynamo_playground::host::{BadStart, Founding, Host, ScanError, ScanQuery, journal};
+use dynamo_playground::host::{BadStart, Founding, Host, ScanError, ScanQuery};
 use dynamo_playground::protocol::message::Replication;
+use dynamo_playground::wire::journal;
 
 use crate::loopback::{Loopback, start, start_with};
 use crate::restore::{run_until_refilling, wipe};

@@ -12,7 +12,7 @@ use dynamo_playground::data::plan::shares;
 use dynamo_playground::data::ring::{Ring, Skip, deal};
 use dynamo_playground::data::view::{Member, View};
 use dynamo_playground::protocol::coordinator::quorum::first_healthy;
-use dynamo_playground::protocol::membership::{Told, with_join, with_leave};
+use dynamo_playground::protocol::membership::{Planner, Told};
 use dynamo_playground::protocol::message::Newcomer;
 use proptest::prelude::*;
 
@@ -224,7 +224,7 @@ proptest! {
         let node = NodeId(placed.zones.len() as u32 - 1);
         let (name, address) = ("".into(), "".into());
         let newcomer = Newcomer { node, weight, zone: zone.to_string().into(), name, address };
-        let after = with_join(&placed.view, &newcomer, false, TOLD).expect("there is room");
+        let after = Planner::BY_TOKENS.with_join(&placed.view, &newcomer, false, TOLD).expect("there is room");
         let (old, new) = (placed.view.ring(), after.ring());
         if let Partitioning::Equal { partitions } = placed.view.entries().partitioning {
             let taken = old.token_owners().iter().zip(new.token_owners());
@@ -248,7 +248,7 @@ proptest! {
         (placed, ..) in placed(), leaver in any::<prop::sample::Index>(),
     ) {
         let leaver = NodeId(leaver.index(placed.zones.len() - 1) as u32);
-        let after = with_leave(&placed.view, leaver, TOLD).expect("a smaller ring is a ring");
+        let after = Planner::BY_TOKENS.with_leave(&placed.view, leaver, TOLD).expect("a smaller ring is a ring");
         let (old, new) = (placed.view.ring(), after.ring());
         if let Partitioning::Equal { .. } = placed.view.entries().partitioning {
             let is_last = after.joined().next().is_none();

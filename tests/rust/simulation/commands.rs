@@ -87,7 +87,7 @@ fn a_turn_to_a_run_that_differs_only_in_one_option_equals_a_fresh_run() {
 #[test]
 fn the_samples_keep_their_digests() {
     for (text, digest) in [
-        (include_str!("../../fixtures/data-centres.json"), "d89094b23d8c2789"),
+        (include_str!("../../fixtures/data-centres.json"), "0c8d5e9d172c7282"),
         (include_str!("../../fixtures/rush.json"), "ef321bbc41d195ee"),
         (include_str!("../../fixtures/prefill.json"), "46fbef8b5060f3ad"),
     ] {

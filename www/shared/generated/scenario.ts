@@ -58,11 +58,12 @@ export interface Scenario {
    */
   detours?: boolean | null;
   /**
-   * The numbers to show in place of positions of `hash_space`, such as {"512": "1/8"}. They do not affect the run.
+   * The numbers to show in place of positions of `hash_space`, such as {"512": "1/8"}.
+   * They do not affect the run.
    */
   position_labels?: {
     [k: string]: string;
-  };
+  } | null;
 }
 /**
  * The ring's settings. Omitted settings take their defaults.
@@ -173,7 +174,8 @@ export interface ConfigForm {
   suspect_after_ms?: number | null;
   /**
    * The minimum age at which a tombstone is garbage-collected. It must exceed the longest
-   * message delay. Default: 60,000.
+   * message delay. Default: 60,000. The production profile keeps tombstones unless this is
+   * given, and real rings ignore it.
    */
   reap_after_ms?: number | null;
   /**

@@ -21,7 +21,7 @@ export class KeyNames {
   readonly #seen = new Set<string>();
 
   constructor({ position_labels, script = [] }: Scenario) {
-    this.labels = position_labels;
+    this.labels = position_labels ?? undefined;
     this.#positions = new Set(script.map((one) => (one.put ?? one.get ?? one.delete)?.key_at));
   }
 

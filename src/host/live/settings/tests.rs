@@ -4,10 +4,10 @@ use super::*;
 use crate::base::time::{Instant, WallTime};
 use crate::data::partitioning::Partitioning;
 use crate::data::version::Versioning;
-use crate::host::journal;
 use crate::host::{Founding, Refused, Start};
 use crate::protocol::config::{Config, Profile, QuorumRule};
 use crate::wire::Secret;
+use crate::wire::journal;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 

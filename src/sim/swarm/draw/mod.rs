@@ -32,7 +32,7 @@ pub fn json(profile: Profile, seed: u64) -> String {
     if profile == Profile::Production {
         scenario["config"]["profile"] = "production".into();
         if let Some(config) = scenario["config"].as_object_mut()
-            && is(&mut stream(seed, "kept tombstones"), 2)
+            && is(&mut stream(seed, "kept tombstones"), 4)
         {
             config.remove("reap_after_ms");
         }
