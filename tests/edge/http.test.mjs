@@ -79,6 +79,8 @@ const REQUESTS = [
   ['GET', '/keys?key=%2E%2E'],
   ['GET', '/keys/..'],
   ['GET', '/keys/.'],
+  ['DELETE', '/keys/never'],
+  ['PUT', '/keys/gone', { body: 'x' }],
   ['DELETE', '/keys/gone'],
   ['GET', '/keys/gone'],
   ['GET', '/keys/never'],
@@ -121,11 +123,11 @@ test('one list of requests has the same answers under Node, Deno and workerd', a
   for (const { url } of others) assert.deepEqual(await answers(url), expected);
   const statuses = expected.map((line) => Number(/: (\d{3}) /.exec(line)[1]));
   const put = [204, 200, 200, 304, 204, 300, 300, 400, 415];
-  const dots = [204, 200, 404, 400, 204, 404, 404, 405];
+  const dots = [204, 200, 404, 400, 204, 204, 204, 404, 404, 405];
   assert.deepEqual(statuses, [...put, ...dots, 204, 200, 200, 413, 413, 400, 404]);
   assert.match(expected[2], /"content-length":"4"/);
-  assert.match(expected[14], /^GET \/keys\/gone.*"deleted":true/);
-  assert.match(expected[15], /^GET \/keys\/never.*"deleted":false/);
+  assert.match(expected[16], /^GET \/keys\/gone.*"deleted":true/);
+  assert.match(expected[17], /^GET \/keys\/never.*"deleted":false/);
 });
 
 test('text that is not ASCII is the same text on each', async (t) => {
