@@ -60,7 +60,8 @@ impl MessageKind {
             Message::Stored { refused: None, .. } => MessageKind::PutAccepted,
             Message::Stored { refused: Some(_), .. } => MessageKind::PutRefused,
             Message::Fetch { .. } => MessageKind::Get,
-            Message::Fetched { siblings: Some(_), .. } => MessageKind::GetFound,
+            Message::Fetched { siblings: Some(_), .. }
+            | Message::Refilling { deleted: Some(_), .. } => MessageKind::GetFound,
             Message::Fetched { siblings: None, .. } | Message::Refilling { .. } => {
                 MessageKind::GetNothing
             }

@@ -23,7 +23,7 @@ use crate::node::Node;
 use crate::node::quorum::{Quorum, answer, refuse, watch_trip};
 use crate::node::recovery::prune;
 use crate::protocol::config::ReadRepair;
-use crate::protocol::coordinator::get::GetOp;
+use crate::protocol::coordinator::get::{GetOp, has_value};
 use crate::protocol::coordinator::table::{Kind, Running};
 use crate::protocol::coordinator::tally::{Progress, Tally};
 use crate::protocol::message::{Message, Notice, Origin, Outbox, Reply};
@@ -99,8 +99,8 @@ impl Node {
     ) {
         if self.is_wiped_replica(stands_in_for) || self.may_serve(key, stands_in_for) {
             let siblings = self.sendable(key);
-            let response = match siblings.is_none() && self.may_have_lost_keys(stands_in_for) {
-                true => Message::Refilling { request },
+            let response = match !has_value(&siblings) && self.may_have_lost_keys(stands_in_for) {
+                true => Message::Refilling { request, deleted: siblings },
                 false => Message::Fetched { request, siblings },
             };
             out.send(from, response);
@@ -121,8 +121,8 @@ impl Node {
     ) {
         self.flush_for_blocking_read(out);
         match self.held(key) {
-            None if self.recovery.refilled_from.is_some() => {
-                self.on_refilling(now, self.id, self.request_id(sequence), out);
+            held if self.recovery.refilled_from.is_some() && !has_value(&held) => {
+                self.on_refilling(now, self.id, self.request_id(sequence), held, out);
             }
             None if self.postpone_not_found(sequence, self.id) => {}
             held => self.count_fetched(now, sequence, self.id, held, out),

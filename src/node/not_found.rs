@@ -19,7 +19,8 @@
 //! | fewer, at the timeout | a timeout that names the silent ones |
 //! | none, and none is awaited | [`FailureReason::NoPrimary`] |
 //!
-//! A read that trusts fallback nodes says "not found" in all these cases.
+//! A read that trusts fallback nodes says "not found" in all these cases, if it has R responses
+//! that count. Under blocking read repair, a read that must still repair at its timeout fails.
 
 use std::collections::VecDeque;
 

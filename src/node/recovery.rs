@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::base::id::{NodeId, RequestId};
 use crate::base::time::{Instant, WallTime};
-use crate::data::version::{Clock, Context, Version, Versioning};
+use crate::data::version::{Clock, Context, Record, Version, Versioning};
 use crate::data::view::View;
 use crate::node::{Node, new_actor};
 use crate::protocol::antientropy::Here;
@@ -167,18 +167,26 @@ impl Node {
     }
 
     /// Sets aside the empty answer of a refilling replica. No fallback node is asked in its place,
-    /// because that would not have the key either.
+    /// because that would not have the key either. Tombstones count at once, because they may
+    /// supersede what another replica has.
     pub(super) fn on_refilling(
         &mut self,
         now: Instant,
         from: NodeId,
         request: RequestId,
+        deleted: Option<Record>,
         out: &mut Outbox,
     ) {
         let Some(sequence) = self.own_sequence(request) else { return };
-        if let Some(Running { kind: Kind::Get(op), .. }) = self.requests.get_mut(sequence)
-            && op.tally.on_refilling(from)
-        {
+        let Some(Running { kind: Kind::Get(op), .. }) = self.requests.get_mut(sequence) else {
+            return;
+        };
+        if !op.refilling.contains(&from) {
+            op.refilling.push(from);
+        }
+        if deleted.is_some() {
+            self.count_fetched(now, sequence, from, deleted, out);
+        } else if op.tally.on_refilling(from) {
             self.count_refilling(now, sequence, out);
             self.settle_not_found(now, sequence, out);
         }
@@ -191,7 +199,6 @@ impl Node {
             && let Some(node) = op.tally.refilling()
             && (op.has_value() || homes.iter().flatten().all(|&home| op.tally.has_responded(home)))
         {
-            op.refilling.push(node);
             self.count_fetched(now, sequence, node, None, out);
         }
     }

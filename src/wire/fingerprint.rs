@@ -14,7 +14,7 @@ use crate::data::partitioning::Partitioning;
 use crate::data::view::View;
 
 /// The fingerprint of each version. Never edit the row of a version that has been released.
-const FINGERPRINTS: &[(u16, u64)] = &[(7, 0x8151_f991_0dc8_e5da), (8, 0xb047_6e46_4442_d2e0)];
+const FINGERPRINTS: &[(u16, u64)] = &[(7, 0x8151_f991_0dc8_e5da), (8, 0x756d_418c_271f_64d4)];
 
 /// Returns the body of one message of every kind.
 fn samples() -> Vec<Vec<u8>> {

@@ -11,7 +11,9 @@
 use std::cmp::Reverse;
 use std::rc::Rc;
 
-use super::{Clock, Content, Dot, ENTRY_BYTES, Record, Siblings, Version, Versioning, Versions};
+use super::{
+    Causality, Clock, Content, Dot, ENTRY_BYTES, Record, Siblings, Version, Versioning, Versions,
+};
 use crate::base::digest::{Digest, Digestible};
 use crate::data::limits;
 
@@ -59,10 +61,12 @@ impl Siblings {
         keep_newest(&mut seen);
         let mut both = Siblings::of(self.versioning, self.versions.clone());
         both.merge_versions(other);
-        // An event that has just left the history supersedes nothing, or merging would not settle.
         both.versions.retain(|version| {
-            let is_superseded = self.has_superseded(version) || other.has_superseded(version);
-            !is_superseded || !seen.contains(version.dot)
+            // Pruning breaks transitivity, so a version that has been dropped still counts.
+            let is_ancestor = self.descends_from(version) || other.descends_from(version);
+            // An event that has just left the history does not, or merging would never settle.
+            let is_in_history = self.has_superseded(version) || other.has_superseded(version);
+            !(is_ancestor || is_in_history && seen.contains(version.dot))
         });
         // Two replicas may each have kept the tombstone that the other has dropped.
         if both.versions.is_empty() {
@@ -90,10 +94,15 @@ impl Siblings {
 
     /// Returns whether the history shows that the version was superseded.
     pub(super) fn has_superseded(&self, version: &Version) -> bool {
-        self.history.as_ref().is_some_and(|history| {
-            Versioning::Dotted.has_seen(&history.clock, version)
-                && self.versions.iter().all(|own| own.dot != version.dot)
-        })
+        let has_seen = |history| Versioning::Dotted.has_seen(history, version);
+        self.history().is_some_and(has_seen)
+            && self.versions.iter().all(|own| own.dot != version.dot)
+    }
+
+    /// Returns whether one of the versions descends from another record's version.
+    fn descends_from(&self, version: &Version) -> bool {
+        let descends = |own| Versioning::Dotted.compare(own, version) == Causality::After;
+        self.versions.iter().any(descends) && !self.versions.contains(version)
     }
 
     /// Stores the history only if the versions' clocks lack some of it, so equal states are equal.

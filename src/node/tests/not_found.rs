@@ -124,7 +124,10 @@ fn a_read_waits_neither_for_a_suspected_replica_nor_for_one_that_is_refilling() 
     read.respond(B, false);
     read.respond(E, false);
     assert_eq!(read.replies, []);
-    read.input(Input::Receive { from: C, message: Message::Refilling { request: read.request } });
+    read.input(Input::Receive {
+        from: C,
+        message: Message::Refilling { request: read.request, deleted: None },
+    });
     assert_eq!(read.replies, [Some(false)]);
 }
 
@@ -143,6 +146,7 @@ enum Primary {
     Empty,
     Refilling,
     Deleted,
+    RefillingDeleted,
     Stored,
 }
 
@@ -179,7 +183,10 @@ fn outcome(primaries: [Primary; 3], op: Op) -> (Result<bool, FailureReason>, boo
             let message = match of(from) {
                 Primary::Suspected | Primary::Silent => continue,
                 Primary::Empty => fetched(None),
-                Primary::Refilling => Message::Refilling { request },
+                Primary::Refilling => Message::Refilling { request, deleted: None },
+                Primary::RefillingDeleted => {
+                    Message::Refilling { request, deleted: record(1, Content::tombstone()) }
+                }
                 Primary::Deleted => fetched(record(1, Content::tombstone())),
                 Primary::Stored => fetched(record(2, Content::default())),
             };
@@ -191,11 +198,12 @@ fn outcome(primaries: [Primary; 3], op: Op) -> (Result<bool, FailureReason>, boo
 #[test]
 fn not_found_needs_every_primary_that_was_asked_or_r_complete_ones_at_the_timeout() {
     use Primary::*;
-    let all = [Suspected, Silent, Empty, Refilling, Deleted, Stored];
-    for (case, r) in (0..6 * 6 * 6).flat_map(|case| [1, 2].map(|r| (case, r))) {
-        let primaries = [case % 6, case / 6 % 6, case / 36].map(|at| all[at]);
+    let all = [Suspected, Silent, Empty, Refilling, Deleted, RefillingDeleted, Stored];
+    for (case, r) in (0..7 * 7 * 7).flat_map(|case| [1, 2].map(|r| (case, r))) {
+        let primaries = [case % 7, case / 7 % 7, case / 49].map(|at| all[at]);
         let count = |kinds: &[Primary]| primaries.iter().filter(|it| kinds.contains(it)).count();
         let (complete, silent) = (count(&[Empty, Deleted]), count(&[Silent]));
+        let tombstones = count(&[Deleted, RefillingDeleted]);
         let (key, case) = (key_at(B), format!("{primaries:?}, R = {r}"));
         let (reply, is_late) = outcome(primaries, Op::Get { key: key.clone(), r: Some(r) });
         let trusting = outcome(primaries, Op::GetTrustingFallbacks { key, r: Some(r) }).0;
@@ -209,9 +217,9 @@ fn not_found_needs_every_primary_that_was_asked_or_r_complete_ones_at_the_timeou
                 if complete >= r as usize { Ok(false) } else { Err(FailureReason::Timeout) };
             assert_eq!((reply, is_late), (expected, true), "{case}");
             // Without a tombstone, the fallback nodes' responses do not count toward R.
-            assert!(count(&[Deleted]) > 0 || trusting == reply, "{case}");
-            assert!(count(&[Deleted]) == 0 || trusting == Ok(false), "{case}");
-        } else if complete > 0 || count(&[Refilling]) == 3 {
+            assert!(tombstones > 0 || trusting == reply, "{case}");
+            assert!(tombstones == 0 || trusting == Ok(false), "{case}");
+        } else if complete + tombstones > 0 || count(&[Refilling]) == 3 {
             assert_eq!((reply, trusting, is_late), (Ok(false), Ok(false), false), "{case}");
         } else {
             assert!(reply.is_err(), "only refilling replicas have responded: {case}");
@@ -230,4 +238,16 @@ fn a_read_decides_at_its_clients_timeout_if_that_is_shorter() {
     assert_eq!(read.replies, []);
     read.wake_at(300);
     assert_eq!(read.replies, [Some(false)]);
+}
+
+#[test]
+fn a_refilling_replica_says_so_if_it_has_only_tombstones() {
+    let (mut bench, key) = (Bench::with(A, Profile::Production.config()), key_at(A));
+    let tombstone = Version::new(Clock::new([(Actor::default(), 1)]), Content::tombstone().into());
+    let tombstone = Siblings::record_under(Versioning::Dotted, tombstone);
+    assert!(bench.node.store_own(&key, &tombstone, &mut bench.out));
+    bench.node.begin_refill(&mut bench.out);
+    let request = RequestId::default();
+    bench.receive(B, Message::Fetch { request, key, stands_in_for: None });
+    assert_eq!(bench.out.sends, [(B, Message::Refilling { request, deleted: Some(tombstone) })]);
 }

@@ -15,6 +15,12 @@ use crate::protocol::message::Replica;
 /// What one replica had; "not found" is an answer too.
 type Held = Option<Record>;
 
+/// Returns whether a replica had more than tombstones.
+#[inline]
+pub(crate) fn has_value(held: &Held) -> bool {
+    held.as_ref().is_some_and(|record| !record.is_deleted())
+}
+
 #[derive(Clone, Debug)]
 pub struct GetOp {
     pub tally: Tally,
@@ -22,7 +28,7 @@ pub struct GetOp {
     answers: SmallVec<[(NodeId, Held); 4]>,
     /// Fallback nodes whose "not found" does not count yet.
     postponed: Vec<NodeId>,
-    /// Replicas whose empty responses count toward R although they are refilling.
+    /// The replicas that have said that they are refilling.
     pub(crate) refilling: Vec<NodeId>,
     /// Whether the client accepts "not found" from fallback nodes alone.
     pub(crate) trusts_fallbacks: bool,
@@ -56,7 +62,7 @@ impl GetOp {
     }
 
     pub(crate) fn has_value(&self) -> bool {
-        self.merged.as_ref().is_some_and(|record| !record.is_deleted())
+        has_value(&self.merged)
     }
 
     /// Returns whether the read has R responses, but has not replied.

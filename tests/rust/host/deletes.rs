@@ -91,6 +91,18 @@ fn a_value_beside_a_tombstone_is_one_value_whose_context_covers_both() {
 }
 
 #[test]
+fn a_full_node_takes_the_delete_of_a_value_that_stands_beside_a_tombstone() {
+    let mut ring = Loopback::configured(&["A"], r#"{ "n": 1 }"#);
+    for round in 0..3 {
+        let context = ring.store(0, "cart", "milk", Clock::default());
+        ring.host(0).disk(round > 0);
+        delete(&mut ring, 0, "cart", context);
+        ring.host(0).disk(false);
+    }
+    assert_eq!(ring.values(0, "cart"), Some(vec![]));
+}
+
+#[test]
 fn a_thousand_blind_puts_and_their_deletes_leave_a_small_record() {
     let mut ring = Loopback::configured(&["A", "B", "C", "D", "E"], "{}");
     // The coordinator has no copy. In the second half, a fallback node collects the tombstones too.

@@ -273,7 +273,8 @@ fn about_keys() -> impl Strategy<Value = Message> {
         }),
         (request(), prop::option::of(record()))
             .prop_map(|(request, siblings)| Message::Fetched { request, siblings }),
-        request().prop_map(|request| Message::Refilling { request }),
+        (request(), prop::option::of(record()))
+            .prop_map(|(request, deleted)| Message::Refilling { request, deleted }),
         (request(), key(), record()).prop_map(|(request, key, siblings)| Message::Repair {
             request,
             key,

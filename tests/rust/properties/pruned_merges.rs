@@ -61,6 +61,11 @@ enum Step {
     Blind {
         at: usize,
     },
+    /// A write that reads one replica, and is stored only on another.
+    Remote {
+        read: usize,
+        to: usize,
+    },
     Repair {
         from: usize,
         to: usize,
@@ -70,9 +75,10 @@ enum Step {
 fn step() -> impl Strategy<Value = Step> {
     let replica = || 0..REPLICAS;
     prop_oneof![
-        3 => (replica(), 1..50u32, replica(), any::<bool>())
+        3 => (replica(), prop_oneof![1..3u32, 30..36u32, 1..50u32], replica(), any::<bool>())
             .prop_map(|(at, count, also, is_delete)| Step::Writes { at, count, also, is_delete }),
         1 => replica().prop_map(|at| Step::Blind { at }),
+        2 => (replica(), replica()).prop_map(|(read, to)| Step::Remote { read, to }),
         2 => (replica(), replica()).prop_map(|(from, to)| Step::Repair { from, to }),
     ]
 }
@@ -93,6 +99,10 @@ fn run(steps: &[Step]) -> [Replica; REPLICAS] {
                 }
             }
             Step::Blind { at } => replicas[at].merge(&Replica::default().write(number(), false)),
+            Step::Remote { read, to } => {
+                let write = replicas[read].write(number(), false);
+                replicas[to].merge(&write);
+            }
             Step::Repair { from, to } => {
                 let sent = replicas[from].clone();
                 replicas[to].merge(&sent);
@@ -109,7 +119,7 @@ fn merged<'r>(replicas: impl IntoIterator<Item = &'r Replica>) -> Replica {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(64))]
+    #![proptest_config(ProptestConfig::with_cases(256))]
 
     #[test]
     fn every_order_of_merges_keeps_exactly_the_writes_that_nobody_has_superseded(
@@ -123,6 +133,9 @@ proptest! {
             let [a, b, c, d] = order.map(|at| &replicas[at]);
             prop_assert_eq!(&merged([a, b, c, d]).record, &all.record);
             prop_assert_eq!(&merged([&merged([a, b]), &merged([c, d])]).record, &all.record);
+        }
+        for (one, other) in replicas.iter().flat_map(|one| replicas.iter().map(move |it| (one, it))) {
+            prop_assert_eq!(merged([one, other]).record, merged([other, one]).record);
         }
         for record in replicas.iter().flat_map(|replica| &replica.record) {
             prop_assert!(all.record.as_ref().is_some_and(|all| all.includes(record)));

@@ -268,7 +268,9 @@ fn request_of(message: &mut Message) -> Option<&mut RequestId> {
     match message {
         Forward { request, .. } | Taken { request } | Forwarded { request, .. } => Some(request),
         Store { request, .. } | Stored { request, .. } => Some(request),
-        Fetch { request, .. } | Fetched { request, .. } | Refilling { request } => Some(request),
+        Fetch { request, .. } | Fetched { request, .. } | Refilling { request, .. } => {
+            Some(request)
+        }
         Repair { request, .. } | Repaired { request } => Some(request),
         Handoff { request, .. } | HandedOver { request, .. } => Some(request),
         Probe { request } | Probed { request, .. } => Some(request),

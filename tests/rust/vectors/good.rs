@@ -133,7 +133,7 @@ pub fn messages() -> Vec<(&'static str, Message)> {
             "good-bury",
             Message::Bury { request, key, tombstone, view: 9, step: BurialStep::Nothing },
         ),
-        ("good-refilling", Message::Refilling { request }),
+        ("good-refilling", Message::Refilling { request, deleted: None }),
         ("good-buried", Message::Buried { request, accepted: true }),
     ]
 }

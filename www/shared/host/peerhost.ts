@@ -191,7 +191,9 @@ export class PeerHost {
     const reason = isConflict && this.#peer?.claimsZones() ? withZoneAdvice(given) : given;
     this.#lastRejection = { reason, until: Date.now() + REFUSAL_MS };
     const member = this.#dials?.find((dial) => dial.address === address);
-    if (member && isConflict) this.#call((peer) => peer.onConflict(member.node, reason));
+    // The member may have connected since. No further handshake would then end the conflict.
+    if (member && isConflict && !this.links.nodes().includes(member.node))
+      this.#call((peer) => peer.onConflict(member.node, reason));
     const how = this.isMember() ? 'cannot connect to' : 'cannot join through';
     // Each attempt within a browser has a channel of its own, whose number means nothing.
     const other = address.startsWith('channel:') ? 'a node in this browser' : address;

@@ -58,6 +58,15 @@ fn a_replica_that_has_only_the_newest_version_gets_the_history_by_a_merge() {
 }
 
 #[test]
+fn a_superseded_version_still_supersedes_what_its_successor_has_forgotten() {
+    let (first, missed_delete) = after_starts(Clock::RETIRED_ACTORS_MAX + 2);
+    let restored = joined(&first, &write(u32::MAX, Some(&missed_delete), Content::tombstone()));
+    assert!(missed_delete.history().is_none() && !restored.is_deleted());
+    let both = joined(&restored, &missed_delete);
+    assert!(both.is_deleted() && both == joined(&missed_delete, &restored));
+}
+
+#[test]
 fn a_history_does_not_count_toward_the_size_of_the_largest_record() {
     let (_, held) = after_starts(200);
     let value = vec![0; Siblings::BYTES_MAX - 35 * ENTRY_BYTES].into();

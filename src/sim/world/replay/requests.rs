@@ -171,14 +171,16 @@ impl Requests {
         versions: &mut Versions,
     ) -> Option<()> {
         match message {
-            Message::Fetched { request, siblings: Some(record) } => {
+            Message::Fetched { request, siblings: Some(record) }
+            | Message::Refilling { request, deleted: Some(record) } => {
                 let calls = &mut self.served(world, to, *request)?.request.calls;
                 let call = call(calls, (to, from), at_ms);
                 if call.answered_ms.is_none() {
                     call.versions = versions.numbers(record.versions());
                 }
             }
-            Message::Fetched { request, siblings: None } | Message::Refilling { request } => {
+            Message::Fetched { request, siblings: None }
+            | Message::Refilling { request, deleted: None } => {
                 let calls = &mut self.served(world, to, *request)?.request.calls;
                 call(calls, (to, from), at_ms).empty_ms.get_or_insert(at_ms);
             }
