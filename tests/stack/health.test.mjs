@@ -180,6 +180,21 @@ describe.each([3, 5])('on %i nodes', (size) => {
       expect(result.nodes.map(({ keys }) => keys)).toEqual(Array(size).fill(0));
     }));
 
+  test('deleted keys are counted apart, whether the check lists them or compares only hashes', () =>
+    onRing(size, async ({ world, settled, write, checkWith }) => {
+      const send = direct(world.machines[0]);
+      await write(30);
+      for (let i = 0; i < 7; i++) {
+        const { context } = await settled(send({ kind: 'put', key: `gone-${i}`, value: 'v' }));
+        await settled(send({ kind: 'delete', key: `gone-${i}`, context }));
+      }
+      await world.scheduler.pass(500);
+      for (const listsKeys of [false, true]) {
+        const result = await checkWith(() => {}, listsKeys);
+        expect(result).toMatchObject({ keys: { replicated: 30 }, deleted_keys: 7 });
+      }
+    }));
+
   test('a node that has lost many keys is estimated, and counted when it has them again', () =>
     onRing(
       size,

@@ -98,3 +98,29 @@ fn the_samples_keep_their_digests() {
         assert_eq!(format!("{:016x}", world.digest()), digest);
     }
 }
+
+#[test]
+fn a_shop_fills_its_carts_at_once_only_if_prefill_is_true() {
+    let digest = |field: &str| {
+        let text = format!(
+            r#"{{ "version": 1, "config": {{ "service_ms": 5 }}, "until_ms": 500, "script": [
+                {{ "at_ms": 0, "shop": {{ "carts": 20, "requests_per_second": 10 {field} }} }}] }}"#
+        );
+        let mut world = World::from_scenario(&Scenario::from_json(&text).unwrap());
+        world.run_to_end();
+        world.digest()
+    };
+    assert_eq!(digest(r#", "prefill": false"#), digest(""));
+    assert_ne!(digest(r#", "prefill": true"#), digest(""));
+}
+
+#[test]
+fn a_crash_is_listed_by_what_becomes_of_its_disk() {
+    use dynamo_playground::api::actions::ActionKind::{Erase, Kill, Restore};
+    for (disk, kind) in [("keep", Kill), ("lose", Erase), ("old", Restore)] {
+        let crash = json!({ "at_ms": 1, "crash": { "node": "A", "disk": disk } });
+        let text = json!({ "version": 1, "script": [crash], "until_ms": 1 }).to_string();
+        let setup = Scenario::from_json(&text).unwrap().setup();
+        assert_eq!(setup.script[0].command().unwrap().action_kind(), Some(kind));
+    }
+}

@@ -5,6 +5,7 @@ import type { StoppableClock } from '../../../shared/host/clock';
 import { type HostOptions, PeerHost } from '../../../shared/host/peerhost';
 import type { FaultState } from '../../../shared/observer/faults';
 import type { PeerClass, PeerOptions } from '../../../shared/peer';
+import { logIgnoredSetting } from '../../../shared/ring-settings';
 import { zonesOfNodes } from '../../../shared/zones';
 import { classCodeOf } from '../link';
 import type { PeerState } from '../types';
@@ -67,6 +68,8 @@ export async function startNode(options: NodeOptions, scope: WorkerScope): Promi
     zone,
     founder_zones: zonesOfNodes(founders, zones),
   };
+  const log = (line: string): void => send({ event: 'log', line });
+  logIgnoredSetting(config, log);
   let peer: Peer | null = null;
   let faultTimer: ReturnType<typeof setTimeout> | undefined;
   // Waits until the fault is fully applied and acknowledged, because the page may then terminate.
@@ -108,7 +111,7 @@ export async function startNode(options: NodeOptions, scope: WorkerScope): Promi
     // The page does the killing and erasing, once it has heard of the fault.
     faultTarget: { kill: () => undefined, erase: () => undefined, store: reportFaults },
     onLinked: reportLinks,
-    log: (line) => send({ event: 'log', line }),
+    log,
   });
   hold.attach(host);
   new Channels(link, 'node', host.links, options.neighbours);
