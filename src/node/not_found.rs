@@ -10,7 +10,8 @@
 //! ```
 //!
 //! A read that has R responses but no value waits for every primary replica that it has asked,
-//! because the others may have been restored from old copies. Then it decides:
+//! because the others may have been restored from old copies. It also asks those that have been
+//! suspected for less than a request timeout. Then it decides:
 //!
 //! | primary replicas that responded | reply |
 //! |---|---|
@@ -31,7 +32,7 @@ use crate::node::Node;
 use crate::node::quorum::refuse;
 use crate::protocol::coordinator::get::GetOp;
 use crate::protocol::coordinator::table::{Kind, Running};
-use crate::protocol::message::{FailureReason, Origin, Outbox};
+use crate::protocol::message::{FailureReason, Message, Origin, Outbox, Replica, Suspicion};
 use crate::protocol::profile::Rule;
 
 /// The most failed reads whose causes are remembered: as many as a host has pending requests.
@@ -71,8 +72,10 @@ impl Node {
             return;
         }
         if op.trusts_fallbacks || op.tally.answered_primaries(&[]) > 0 {
-            self.answer_get(now, sequence, out);
-            self.finish_get(sequence, out);
+            if op.trusts_fallbacks || !self.ask_new_suspects(now, sequence, out) {
+                self.answer_get(now, sequence, out);
+                self.finish_get(sequence, out);
+            }
         } else if !op.tally.may_get_answer() {
             // Until then, a fallback node may still return a hinted replica.
             self.fail_without_primary(now, sequence, out);
@@ -93,6 +96,26 @@ impl Node {
         } else if !op.tally.awaits_primary() {
             self.fail_without_primary(now, sequence, out);
         }
+    }
+
+    /// Asks the primary replicas that the read has skipped, but that have only just missed a
+    /// request, because they may merely have paused. Returns whether there are any.
+    fn ask_new_suspects(&mut self, now: Instant, sequence: u32, out: &mut Outbox) -> bool {
+        let (request, grace) = (self.request_id(sequence), self.config.request_timeout);
+        let is_new = |&(_, why, since): &_| why == Suspicion::Silent && now < since + grace;
+        let mut nodes: Vec<NodeId> = self.view().suspects().filter(is_new).map(|it| it.0).collect();
+        let Some(Running { kind: Kind::Get(op), key, homes, .. }) = self.requests.get_mut(sequence)
+        else {
+            return false;
+        };
+        nodes.retain(|&node| homes.contains(&Some(node)) && !op.tally.is_asked(node));
+        for &node in &nodes {
+            op.tally.ask(Replica { node, stands_in_for: None });
+            // It has its fallback node already, and read repair must not wait for it.
+            op.tally.on_deadline(node);
+            out.send(node, Message::Fetch { request, key: key.clone(), stands_in_for: None });
+        }
+        !nodes.is_empty()
     }
 
     fn fail_without_primary(&mut self, now: Instant, sequence: u32, out: &mut Outbox) {

@@ -115,20 +115,29 @@ fn a_version_on_a_fallback_node_is_returned_at_once() {
 }
 
 #[test]
-fn a_read_waits_neither_for_a_suspected_replica_nor_for_one_that_is_refilling() {
-    let mut bench = coordinator(Profile::Production);
-    while !bench.node.is_suspected(D) {
-        bench.node.detector.on_silence(D.0 as usize, Instant::ZERO);
+fn a_read_without_a_value_asks_a_suspected_replica_only_while_the_suspicion_is_new() {
+    for (age_ms, expected) in [(999, Some(true)), (1_000, Some(false))] {
+        let mut bench = coordinator(Profile::Production);
+        while !bench.node.is_suspected(D) {
+            bench.node.detector.on_silence(D.0 as usize, Instant::ZERO);
+        }
+        bench.pass(age_ms);
+        let op = Op::Get { key: key_at(B), r: None };
+        bench.input(Input::Request { client: ClientId(0), request: 1, op });
+        let (_, Message::Fetch { request, .. }) = bench.out.sends[0] else { panic!("it reads") };
+        let mut read = SlowRead { bench, request, replies: vec![] };
+        read.respond(B, false);
+        read.respond(E, false);
+        assert_eq!(read.replies, []);
+        read.input(Input::Receive {
+            from: C,
+            message: Message::Refilling { request, deleted: None },
+        });
+        let is_asked = read.bench.out.sends.iter().any(|(to, _)| *to == D);
+        assert_eq!(is_asked, age_ms < 1_000);
+        read.respond(D, true);
+        assert_eq!(read.replies, [expected]);
     }
-    let mut read = SlowRead::at(bench, 2);
-    read.respond(B, false);
-    read.respond(E, false);
-    assert_eq!(read.replies, []);
-    read.input(Input::Receive {
-        from: C,
-        message: Message::Refilling { request: read.request, deleted: None },
-    });
-    assert_eq!(read.replies, [Some(false)]);
 }
 
 #[test]
@@ -154,12 +163,14 @@ enum Primary {
 /// The fallback nodes have nothing.
 fn outcome(primaries: [Primary; 3], op: Op) -> (Result<bool, FailureReason>, bool) {
     let mut bench = Bench::with(A, Profile::Production.config());
+    let start = Instant::ZERO + Span::from_ms(1_000);
     let of = |node: NodeId| primaries.get(node.index() - 1).copied().unwrap_or(Primary::Empty);
     for node in [B, C, D].into_iter().filter(|&node| of(node) == Primary::Suspected) {
         while !bench.node.is_suspected(node) {
             bench.node.detector.on_silence(node.index(), Instant::ZERO);
         }
     }
+    bench.pass(1_000);
     let record = |counter, content: Content| {
         let clock = Clock::new([(Actor::default(), counter)]);
         Some(Siblings::record_under(Versioning::Dotted, Version::new(clock, content.into())))
@@ -171,11 +182,11 @@ fn outcome(primaries: [Primary; 3], op: Op) -> (Result<bool, FailureReason>, boo
             Input::Wakeup
         });
         bench.input(input);
-        let is_late = bench.now >= Instant::ZERO + Span::from_ms(1_000);
+        let is_late = bench.now >= start + Span::from_ms(1_000);
         match bench.out.replies.first().map(|one| &*one.reply) {
             Some(Reply::Got { siblings, .. }) => return (Ok(siblings.is_some()), is_late),
             Some(&Reply::Failed(Failure { reason, .. })) => return (Err(reason), is_late),
-            _ => assert!(bench.now < Instant::ZERO + Span::from_ms(2_000), "it never replies"),
+            _ => assert!(bench.now < start + Span::from_ms(2_000), "it never replies"),
         }
         for &(from, ref message) in &bench.out.sends {
             let Message::Fetch { request, .. } = *message else { continue };

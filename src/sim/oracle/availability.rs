@@ -31,6 +31,8 @@ pub(crate) struct Situation {
     pub fallbacks: Vec<NodeId>,
     /// The nodes that the coordinator suspected all the time.
     pub suspected: Vec<NodeId>,
+    /// Whether it had only just begun to suspect a primary, which a read may then still ask.
+    pub has_new_suspect: bool,
     /// The nodes that were down all the time.
     pub down: Vec<NodeId>,
     /// The nodes that were trusted, healthy and connected all the time.
@@ -90,7 +92,9 @@ impl Situation {
     /// a flush before the reply.
     fn knows_absence(&self, reached: usize) -> bool {
         let primaries = &self.placement.primaries;
-        match reached + common(primaries, &self.suspected) == primaries.len() {
+        match reached + common(primaries, &self.suspected) == primaries.len()
+            && !self.has_new_suspect
+        {
             true => reached > 0,
             false => reached >= self.need && !self.is_repair_blocking && self.has_heard_failure,
         }

@@ -70,7 +70,10 @@ impl World {
         let fallbacks = self.fallbacks(*path.last()?, &record.key);
         let all =
             || placement.primaries.iter().chain(&placement.pending).chain(&fallbacks).copied();
+        let is_new = |since| self.now < since + self.setup.config.request_timeout;
+        let mut suspects = view.suspects().filter(|it| placement.primaries.contains(&it.0));
         let situation = Situation {
+            has_new_suspect: suspects.any(|(.., since)| is_new(since)),
             is_read: record.kind == OpKind::Get,
             need: record.need as usize,
             is_repair_blocking: self.setup.config.is_repair_blocking(),
