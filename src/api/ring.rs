@@ -39,7 +39,6 @@ api! {
     }
 
     /// Numbered positions, evenly spaced around the circle.
-    #[non_exhaustive]
     pub struct HashSpace {
         pub low: f64,
         pub high: f64,

@@ -5,7 +5,6 @@ use crate::data::hash_space::{Scale, address_of};
 
 /// The hash space and the tokens that a scenario gives.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Numbering {
     /// The lowest position. Indices count from here.
     pub(crate) low: i64,

@@ -13,7 +13,6 @@ const CONFLICTS_MAX: usize = 256;
 
 /// A node of this ring that has other settings, or an incompatible release.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub struct Conflict {
     pub node: NodeId,
     pub name: String,

@@ -32,7 +32,6 @@ const RESEND_INTERVAL: Span = Span::from_ms(250);
 
 /// Why a member was not removed.
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum RemovalError {
     /// The host has not joined a ring yet.
     NotJoined,

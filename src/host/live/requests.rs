@@ -16,7 +16,6 @@ const DRIVER: ClientId = ClientId(0);
 
 /// What a host knows about a failed request, beyond its [`Failure`].
 #[derive(Clone, Debug, PartialEq, Eq)]
-#[non_exhaustive]
 pub enum FailureCause {
     /// The node conflicts with half of the running members or more.
     CutOff(Vec<Conflict>),
