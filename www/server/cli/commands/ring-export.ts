@@ -71,7 +71,7 @@ async function write(
     await pipeline(text, createWriteStream(partial, { flush: true, mode: 0o600 }));
     if (existing && isEmpty() && (await mayHaveKeys(target))) {
       throw new BackupKept(
-        `the ring has no keys, so ${file} was not replaced: it may be their only copy. ` +
+        `the ring has no keys, so ${file} was not replaced, in case it is your only backup. ` +
           'Check the ring with `ring status`. If it should be empty, export to another file',
       );
     }

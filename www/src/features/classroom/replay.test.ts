@@ -137,7 +137,9 @@ async function replayedReads(recorder: Recorder): Promise<string[][]> {
   await app.playback.seek(scenario?.until_ms ?? 0);
   const { ops } = await app.session.ask('state', {});
   const gets = scenario?.script.flatMap(({ get }) => (get ? [(get as { as: string }).as] : []));
-  return (gets ?? []).map((name) => valuesOf(ops[name] ?? {}));
+  // The simulator also shows the tombstones beside a value, which real nodes omit.
+  const valuesIn = (name: string) => valuesOf(ops[name] ?? {}).filter((it) => it !== 'deleted');
+  return (gets ?? []).map(valuesIn);
 }
 
 beforeEach(() => void vi.useFakeTimers());
