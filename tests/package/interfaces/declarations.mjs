@@ -85,7 +85,16 @@ export function declarationFacts(sources, entries) {
         reached.add(word);
     }
   }
-  return facts;
+  return [...facts, ...acceptedBases(facts)];
+}
+
+/** A parameter also accepts the base of its type, if the type adds only optional members. */
+function* acceptedBases(facts) {
+  for (const [, type, base] of facts.map((fact) => /^(\w+) extends (\w+)$/.exec(fact) ?? [])) {
+    if (!facts.includes(`${type} requires exactly []`)) continue;
+    for (const fact of facts)
+      if (new RegExp(`\\(\\d+\\) can be ${type}$`).test(fact)) yield fact.replace(/\w+$/, base);
+  }
 }
 
 /** Returns the facts of the package in this folder. */

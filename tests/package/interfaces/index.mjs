@@ -75,6 +75,11 @@ export function interfaceTests(installed) {
       ["'y'", "'y' | 'z'", true],
       ['c?: number', 'c?: number | string; e?: 1', true],
       ['o: Options', 'o: Options, p?: 1', true],
+      [
+        'Options): Out;',
+        'MoreOptions): Out; interface MoreOptions extends Options { e?: 1 }',
+        true,
+      ],
       ['d: 1', '', true],
       ['a: string', 'a?: string', false],
       ['a: string', 'a: string | null', false],
@@ -82,6 +87,11 @@ export function interfaceTests(installed) {
       ['c?: number', '', false],
       ['c?: number', 'c?: number; e: 1', false],
       ['o: Options', 'o: Options, p: 1', false],
+      [
+        'Options): Out;',
+        'MoreOptions): Out; interface MoreOptions extends Options { e: 1 }',
+        false,
+      ],
       ['export ', '', false],
     ]) {
       const after = facts(source.replace(old, changed));
