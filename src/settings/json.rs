@@ -23,7 +23,7 @@ pub enum Json {
 
 impl Json {
     /// Converts a value of an [`api`](crate::api) type.
-    pub(crate) fn of(value: &impl Serialize) -> Json {
+    pub fn of(value: &impl Serialize) -> Json {
         Json::from_value(serde_json::to_value(value).expect("API types have text for keys"))
     }
 
