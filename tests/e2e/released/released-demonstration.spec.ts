@@ -6,12 +6,16 @@ import { Playground } from '../support/page';
 
 const SLOW = { timeout: 60_000 };
 
+/** These runs have changed since their links were made, so they open with a warning. */
+const CHANGED = ['about one read in nine is stale', 'No node was in both', 'the table'];
+const warning = (page: Page) => page.getByText('runs this scenario differently');
+
 async function follow(page: Page, name: string, shown: RegExp): Promise<void> {
   const file = new URL('../../fixtures/released/demonstration-links.json', import.meta.url);
   await page.goto('about:blank');
   await page.goto(JSON.parse(readFileSync(file, 'utf8'))[name]);
   await expect(page.locator('.app')).toContainText(shown, { useInnerText: true, ...SLOW });
-  await expect(page.getByText('runs this scenario differently')).toHaveCount(0);
+  await expect(warning(page)).toHaveCount(CHANGED.includes(name) ? 1 : 0);
 }
 
 const count = async (page: Page, outcome: string) =>
@@ -101,7 +105,7 @@ test('the link of release 0.7.0 shows its shop without zones in today’s layout
     /A to F cut off.*had fewer failed.*either side/s,
     SLOW,
   );
-  await expect(page.getByText('runs this scenario differently')).toHaveCount(0);
+  await expect(warning(page)).toHaveCount(1);
   const ring = new Playground(page);
   await ring.button('Back to the ring').click();
   await expect(ring.sentence).toHaveText(/^A to F are cut off from G to L\. .* stale reads/);
