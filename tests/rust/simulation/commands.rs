@@ -116,11 +116,10 @@ fn a_shop_fills_its_carts_at_once_only_if_prefill_is_true() {
 
 #[test]
 fn a_crash_is_listed_by_what_becomes_of_its_disk() {
-    use dynamo_playground::api::actions::ActionKind::{Erase, Kill, Restore};
-    for (disk, kind) in [("keep", Kill), ("lose", Erase), ("old", Restore)] {
+    for (disk, kind) in [("keep", "kill"), ("lose", "erase"), ("old", "restore")] {
         let crash = json!({ "at_ms": 1, "crash": { "node": "A", "disk": disk } });
         let text = json!({ "version": 1, "script": [crash], "until_ms": 1 }).to_string();
         let setup = Scenario::from_json(&text).unwrap().setup();
-        assert_eq!(setup.script[0].command().unwrap().action_kind(), Some(kind));
+        assert_eq!(json!(setup.script[0].command().unwrap().action_kind()), kind);
     }
 }
