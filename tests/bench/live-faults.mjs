@@ -86,7 +86,7 @@ async function real(page, { begin, end }) {
       .locator('.incident')
       .getByText(/^[1-9]\d* of \d+ suspect [A-La]/)
       .first()
-      .waitFor({ timeout: 10_000 });
+      .waitFor({ state: 'attached', timeout: 10_000 });
     runs.push(await countsDuring(page, FAULT_MS - DETECTED_MS));
     await issue(end);
     await healthy(page);
