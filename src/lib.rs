@@ -177,7 +177,7 @@ pub use self::{
     sim::scenario::Scenario,
     sim::timeline::Timeline,
     sim::world::World,
-    wire::{Hello, Secret},
+    wire::{Handshake, HandshakeError, Hello, Secret},
 };
 
 /// Other types that appear in the signatures of this crate. They may change in any release.
@@ -226,6 +226,6 @@ pub mod types {
         sim::why::{About, Sentence, Why},
         sim::world::{Expected, LostMessage, TableSize},
         wire::journal::BadJournal,
-        wire::{DecodeError, RingId},
+        wire::{DecodeError, Nonce, RingId},
     };
 }

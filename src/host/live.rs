@@ -109,7 +109,7 @@ pub struct Counts {
     pub sent: u64,
     /// More siblings than a frame holds: the message stays here, as if the network had lost it.
     pub too_long: u64,
-    /// Sockets whose first message did not prove what it had to.
+    /// Hellos that were refused.
     pub unwelcome: u64,
 }
 
@@ -119,9 +119,7 @@ pub enum Refused {
     NotAHello,
     /// A node of another release, whose messages mean something else.
     OtherRelease,
-    /// It has another secret, and learns nothing else.
-    Unwelcome,
-    /// It has the secret, and is of another ring all the same.
+    /// Its ring has another name.
     OtherRing,
     /// N, R, W, the versioning, the quorum, read repair or the partitioning differ, or only one of
     /// the two nodes has a zone.
@@ -135,7 +133,6 @@ impl fmt::Display for Refused {
         f.write_str(match self {
             Refused::NotAHello => "the first message is not a valid handshake",
             Refused::OtherRelease => "incompatible release: update all nodes",
-            Refused::Unwelcome => "the secret does not match",
             Refused::OtherRing => "the ring name does not match",
             Refused::OtherSettings => "the settings differ from this ring's",
             Refused::Oneself => "a node of this name is here already",

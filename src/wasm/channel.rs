@@ -8,7 +8,8 @@ use wasm_bindgen::prelude::*;
 use web_sys::BroadcastChannel;
 
 use crate::wasm::inbox::{Inbox, Listener, Wake, thrown, tie, untie};
-use crate::wire::{RingId, Secret};
+use crate::wasm::secret_from;
+use crate::wire::RingId;
 
 /// An open BroadcastChannel. What is posted comes to every other one of its name, not to itself.
 #[wasm_bindgen]
@@ -36,13 +37,7 @@ impl Channel {
         topic: &str,
         wake: Option<Function>,
     ) -> Result<JsValue, JsError> {
-        let Some(secret) = Secret::from_hex(secret) else {
-            let found = secret.len();
-            return Err(JsError::new(&format!(
-                "secret: found {found} bytes, allowed 32 hex digits"
-            )));
-        };
-        let name = name_of(&RingId::of(ring, &secret)) + topic;
+        let name = name_of(&RingId::of(ring, &secret_from(secret)?)) + topic;
         let opened = Channel::opened(&name, wake).map_err(|error| thrown(&error))?;
         let channel = opened.channel.clone();
         tie(&channel, opened.into())

@@ -12,6 +12,8 @@ mod clock;
 #[cfg(all(target_arch = "wasm32", feature = "swarm"))]
 pub mod experiment;
 pub mod frame;
+#[cfg(all(target_arch = "wasm32", feature = "peer"))]
+pub mod handshake;
 #[cfg(all(target_arch = "wasm32", any(feature = "world", feature = "peer", feature = "swarm")))]
 mod heap;
 #[cfg(all(target_arch = "wasm32", feature = "peer"))]
@@ -54,6 +56,13 @@ fn to_js(value: &impl serde::Serialize) -> Result<JsValue, JsError> {
 #[cfg(all(target_arch = "wasm32", any(feature = "world", feature = "peer", feature = "swarm")))]
 fn said(error: impl std::fmt::Display) -> JsError {
     JsError::new(&error.to_string())
+}
+
+/// Parses a ring's secret. The error does not quote it.
+#[cfg(all(target_arch = "wasm32", feature = "peer"))]
+fn secret_from(text: &str) -> Result<crate::wire::Secret, JsError> {
+    let refusal = || format!("secret: found {} bytes, allowed 32 hex digits", text.len());
+    crate::wire::Secret::from_hex(text).ok_or_else(|| said(refusal()))
 }
 
 /// A panic is a bug: its message goes to the console before the module traps.

@@ -28,8 +28,8 @@ use crate::inspect::peer::PeerView;
 use crate::protocol::message::{Op, Put};
 use crate::settings::peer::PeerOptions;
 use crate::wasm::clock;
-use crate::wasm::{said, to_js};
-use crate::wire::{self, Secret};
+use crate::wasm::{said, secret_from, to_js};
+use crate::wire;
 
 /// One node of a real ring. Times are the platform's; nothing happens between calls.
 #[wasm_bindgen]
@@ -61,10 +61,7 @@ impl Peer {
         let options = PeerOptions::parse(options, stored, modes).map_err(said)?;
         let start = Start {
             ring: options.ring,
-            secret: Secret::from_hex(&options.secret).ok_or_else(|| {
-                let found = options.secret.len();
-                JsError::new(&format!("secret: found {found} bytes, allowed 32 hex digits"))
-            })?,
+            secret: secret_from(&options.secret)?,
             name: options.name,
             address: options.address,
             config: Rc::new(options.config),
@@ -118,12 +115,12 @@ impl Peer {
         self.host.is_member()
     }
 
-    /// The first message over every new socket.
+    /// Returns the hello that names this node on a new link.
     pub fn hello(&self) -> Vec<u8> {
         self.host.hello().encode()
     }
 
-    /// The other side's first message: its number. Throws when it may not come in; until it has
+    /// Takes the other side's hello, and returns its number. Throws when it may not come in; until it has
     /// been greeted, nothing else that it sends may be handed on. What is thrown is named `Oneself`
     /// when the other side says that it is this very node, and `OtherSettings` or `OtherRelease`
     /// when those differ. It is named `RingHasZones` if the other side lacks only a zone.
@@ -160,11 +157,6 @@ impl Peer {
     /// There is a new link to this greeted node.
     pub fn linked(&mut self, node: u32) {
         self.host.on_linked(clock::now(), NodeId(node));
-    }
-
-    /// Whether this is the ring's secret. Takes the same time wherever it differs.
-    pub fn admits(&self, secret: &str) -> bool {
-        Secret::from_hex(secret).is_some_and(|secret| self.host.admits(&secret))
     }
 
     /// A packet from somebody who was greeted. Whatever is wrong with it is dropped and counted.

@@ -12,7 +12,7 @@ use crate::wasm::inbox::{Inbox, Listener, Wake, thrown, tie, untie};
 /// More than this unsent, and what is sent is dropped and counted: the other side does not keep up.
 pub const UNSENT_MAX: u32 = 4 << 20;
 
-/// A WebSocket. Its first message is the hello that it was opened with, unless that is empty.
+/// A WebSocket.
 #[wasm_bindgen]
 pub struct Socket {
     socket: WebSocket,
@@ -28,8 +28,8 @@ impl Socket {
     /// Dials. `wake` is called, without arguments, when the state changed or something came to an
     /// empty inbox. The handle stays reachable until `close`.
     #[wasm_bindgen(unchecked_return_type = "Socket")]
-    pub fn open(url: &str, hello: Vec<u8>, wake: Option<Function>) -> Result<JsValue, JsError> {
-        let opened = Socket::opened(url, hello, wake).map_err(|error| thrown(&error))?;
+    pub fn open(url: &str, wake: Option<Function>) -> Result<JsValue, JsError> {
+        let opened = Socket::opened(url, wake).map_err(|error| thrown(&error))?;
         let socket = opened.socket.clone();
         tie(&socket, opened.into())
     }
@@ -46,7 +46,7 @@ impl Socket {
         is_sent
     }
 
-    /// All packets that came since the last time, oldest first. The first of all is a hello.
+    /// All packets that came since the last time, oldest first.
     #[wasm_bindgen(unchecked_return_type = "Uint8Array[]")]
     pub fn take(&self) -> Array {
         self.inbox.borrow_mut().take()
@@ -83,19 +83,13 @@ impl Socket {
 }
 
 impl Socket {
-    fn opened(url: &str, hello: Vec<u8>, wake: Option<Function>) -> Result<Socket, JsValue> {
+    fn opened(url: &str, wake: Option<Function>) -> Result<Socket, JsValue> {
         let socket = WebSocket::new(url)?;
         socket.set_binary_type(BinaryType::Arraybuffer);
         let wake = Wake::new(wake);
         let (inbox, listener) = Inbox::listening(&socket, wake.clone())?;
-        let (greeting, greeted) = (socket.clone(), wake.clone());
-        let open = Listener::new(&socket, "open", move |_| {
-            if !hello.is_empty() {
-                // An open socket that cannot send tells so by closing.
-                let _ = greeting.send_with_u8_array(&hello);
-            }
-            greeted.call();
-        })?;
+        let opened = wake.clone();
+        let open = Listener::new(&socket, "open", move |_| opened.call())?;
         let close_code = Rc::new(Cell::new(0));
         let code = Rc::clone(&close_code);
         let close = Listener::new(&socket, "close", move |event| {
@@ -123,7 +117,7 @@ mod tests {
     fn socket() -> Option<Socket> {
         let class = js_sys::Reflect::get(&js_sys::global(), &"WebSocket".into());
         let is_there = class.is_ok_and(|class| class.is_function());
-        is_there.then(|| Socket::opened("ws://127.0.0.1:9/", vec![1], None).expect("it dials"))
+        is_there.then(|| Socket::opened("ws://127.0.0.1:9/", None).expect("it dials"))
     }
 
     #[test]
@@ -148,7 +142,7 @@ mod tests {
     #[test]
     fn an_address_that_is_none_is_refused_with_a_sentence() {
         let Some(_socket) = socket() else { return };
-        let error = Socket::open("http://[", vec![], None).expect_err("it is refused");
+        let error = Socket::open("http://[", None).expect_err("it is refused");
         let text = String::from(js_sys::Error::from(JsValue::from(error)).message());
         assert!(text.len() > 10, "{text}");
     }

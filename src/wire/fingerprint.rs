@@ -6,7 +6,7 @@ use super::refusal::{PagePart, RefusalMessage, RefusalReport};
 use super::removal::{Abandoned, RemovalMessage};
 use super::scan::{LocalPage, ScanMessage};
 use super::vectors::PACKETS;
-use super::{FORMAT_VERSION, HEADER_BYTES, Hello, RingId, Secret, decode_body};
+use super::{FORMAT_VERSION, HEADER_BYTES, Hello, RingId, decode_body};
 use crate::base::blob::Key;
 use crate::base::digest::Digest;
 use crate::base::id::{NodeId, RequestId};
@@ -79,9 +79,8 @@ fn fingerprint() -> u64 {
             }
         }
     }
-    let (name, address, secret) = ("A".into(), "ws://a".into(), Secret::new([2; 16]));
-    let hello =
-        Hello { ring: RingId([1; 16]), node: NodeId(3), name, address, settings: 4, secret };
+    let (name, address) = ("A".into(), "ws://a".into());
+    let hello = Hello { ring: RingId([1; 16]), node: NodeId(3), name, address, settings: 4 };
     digest.bytes(&hello.encode()[6..]);
     digest.value()
 }

@@ -1,13 +1,14 @@
-//! The first message on a socket, from each side: who is there, and that it belongs.
+//! The message with which a node names itself on a link. On a socket, a
+//! [`Handshake`](crate::wire::Handshake) carries it.
 
 use crate::base::id::NodeId;
 use crate::wire::frame::array;
 use crate::wire::names::{is_address, is_node_name};
-use crate::wire::{ADDRESS_BYTES_MAX, DecodeError, FORMAT_VERSION, NODE_NAME_MAX, RingId, Secret};
+use crate::wire::{ADDRESS_BYTES_MAX, DecodeError, FORMAT_VERSION, NODE_NAME_MAX, RingId};
 
 /// Apart from that of frames, so that neither is taken for the other.
-const MAGIC: [u8; 4] = *b"DYNH";
-const FIXED_BYTES: usize = 4 + 2 + 16 + 4 + 8 + 16 + 1 + 2;
+pub(super) const MAGIC: [u8; 4] = *b"DYNH";
+const FIXED_BYTES: usize = 4 + 2 + 16 + 4 + 8 + 1 + 2;
 pub const HELLO_BYTES_MAX: usize = FIXED_BYTES + NODE_NAME_MAX + ADDRESS_BYTES_MAX;
 
 /// The first message on a link: who the sender is, and which ring it belongs to.
@@ -20,7 +21,6 @@ pub struct Hello {
     pub address: String,
     /// A digest of the settings that all nodes of a ring must share.
     pub settings: u64,
-    pub secret: Secret,
 }
 
 impl Hello {
@@ -34,7 +34,6 @@ impl Hello {
         bytes.extend_from_slice(&self.ring.0);
         bytes.extend_from_slice(&self.node.0.to_be_bytes());
         bytes.extend_from_slice(&self.settings.to_be_bytes());
-        bytes.extend_from_slice(self.secret.bytes());
         bytes.push(self.name.len() as u8);
         bytes.extend_from_slice(&(self.address.len() as u16).to_be_bytes());
         bytes.extend_from_slice(self.name.as_bytes());
@@ -48,7 +47,7 @@ impl Hello {
         Hello::decode_as(FORMAT_VERSION, bytes)
     }
 
-    /// Decodes the hello of any release. Its layout has never changed.
+    /// Decodes a hello of this wire version. Later versions must keep its layout.
     pub(crate) fn decode_as(expected: u16, bytes: &[u8]) -> Result<Hello, DecodeError> {
         if bytes.len() > HELLO_BYTES_MAX {
             return Err(DecodeError::TooLong { found: bytes.len(), allowed: HELLO_BYTES_MAX });
@@ -66,7 +65,6 @@ impl Hello {
         let ring = RingId(array(take(16)?));
         let node = NodeId(u32::from_be_bytes(array(take(4)?)));
         let settings = u64::from_be_bytes(array(take(8)?));
-        let secret = Secret::new(array(take(16)?));
         let name_bytes = usize::from(take(1)?[0]);
         let address_bytes = usize::from(u16::from_be_bytes(array(take(2)?)));
         let needed = FIXED_BYTES + name_bytes + address_bytes;
@@ -85,7 +83,7 @@ impl Hello {
             return Err(DecodeError::BadField { field: "address" });
         }
         let (name, address) = (name.to_owned(), address.to_owned());
-        Ok(Hello { ring, node, name, address, settings, secret })
+        Ok(Hello { ring, node, name, address, settings })
     }
 }
 
@@ -98,8 +96,7 @@ mod tests {
 
     fn hello() -> Hello {
         let (name, address) = ("Node_1".to_owned(), "ws://127.0.0.1:7001/x".to_owned());
-        let (ring, secret) = (RingId([1; 16]), Secret::new([2; 16]));
-        Hello { ring, node: NodeId(3), name, address, settings: 4, secret }
+        Hello { ring: RingId([1; 16]), node: NodeId(3), name, address, settings: 4 }
     }
 
     #[test]
@@ -108,7 +105,6 @@ mod tests {
         let heard = Hello::decode(&bytes).expect("it is whole");
         assert_eq!((heard.ring, heard.node, heard.settings), (RingId([1; 16]), NodeId(3), 4));
         assert_eq!((&*heard.name, &*heard.address), ("Node_1", "ws://127.0.0.1:7001/x"));
-        assert!(heard.secret.admits(&Secret::new([2; 16])));
         assert_eq!(heard.encode(), bytes);
     }
 

@@ -18,6 +18,7 @@ mod error;
 mod fingerprint;
 mod frame;
 pub(crate) mod fullness;
+mod handshake;
 mod hello;
 pub mod journal;
 mod names;
@@ -35,6 +36,7 @@ pub use error::{DecodeError, TooLong};
 pub use frame::{
     FRAME_BYTES_MAX, Frame, HEADER_BYTES, Header, decode, decode_body, encode, seal, split,
 };
+pub use handshake::{Handshake, HandshakeError, Nonce};
 pub use hello::{HELLO_BYTES_MAX, Hello};
 pub use names::{
     ADDRESS_BYTES_MAX, NODE_NAME_MAX, RING_NAME_MAX, RingId, Secret, is_address, is_node_name,

@@ -1,7 +1,6 @@
 //! Rings and nodes by name, and the secret that a ring shares.
 
 use std::fmt;
-use std::hint::black_box;
 
 use crate::base::digest::md5;
 use crate::base::id::NodeId;
@@ -79,12 +78,6 @@ impl Secret {
         let digits = self.0.iter().flat_map(|byte| [byte >> 4, byte & 15]);
         digits.filter_map(|digit| char::from_digit(u32::from(digit), 16)).collect()
     }
-
-    /// Whether the other is the same, in a time that does not tell where they differ.
-    pub fn admits(&self, other: &Secret) -> bool {
-        let differing = self.0.iter().zip(&other.0).fold(0, |bits, (a, b)| black_box(bits | a ^ b));
-        differing == 0
-    }
 }
 
 impl fmt::Debug for Secret {
@@ -118,13 +111,9 @@ mod tests {
     }
 
     #[test]
-    fn a_secret_is_32_digits_admits_only_itself_and_is_not_printed() {
+    fn a_secret_is_32_digits_and_is_not_printed() {
         let secret = Secret::from_hex("00112233445566778899AABBCCDDEEFF").expect("32 digits");
         assert_eq!(secret.to_hex(), "00112233445566778899aabbccddeeff");
-        let mut other = *secret.bytes();
-        assert!(secret.admits(&Secret::new(other)));
-        other[15] ^= 1;
-        assert!(!secret.admits(&Secret::new(other)));
         assert_eq!(format!("{secret:?}"), "Secret(not shown)");
         for text in ["", "00", &"0".repeat(33), &"g".repeat(32), &"é".repeat(16)] {
             assert!(Secret::from_hex(text).is_none(), "{text}");

@@ -6,6 +6,7 @@ import { inRoot } from '../../tools/lib/paths.mjs';
 import { nodeProgram } from '../edge/support/members.mjs';
 import { folder, Program, sleep } from '../edge/support/programs.mjs';
 import { Client, freePort, SECRET } from '../edge/support/ring.mjs';
+import { startPeer } from '../wasm/support/load.mjs';
 import { Load } from './ring.mjs';
 import { withSite } from './site.mjs';
 import { usageOf } from './usage.mjs';
@@ -83,7 +84,13 @@ async function poll(sockets) {
   const load = async (path) => (await runnerImport(inRoot(path), { configFile: false })).module;
   const { Observer } = await load('www/shared/observer/observer.ts');
   const { dial } = await load('www/server/adapters/node/sockets.ts');
-  const observer = new Observer({ secret: SECRET, connect: dial, onLink() {}, onRefusal() {} });
+  const observer = new Observer({
+    Peer: startPeer().Peer,
+    secret: SECRET,
+    connect: dial,
+    onLink() {},
+    onRefusal() {},
+  });
   observer.links.want(sockets.map((address) => ({ name: '', address })));
   const cursors = new Map();
   let events = 0;

@@ -11,6 +11,7 @@ import { bundleLan, bundleNode, bundleWorker, startWorkerd } from '../../tools/l
 import { inRoot } from '../../tools/lib/paths.mjs';
 import { initSync, Peer } from '../../www/pkg/dynamo_peer.js';
 import { Guest, openRoom, startLan } from './support/class.mjs';
+import { shakeHands } from './support/handshake.mjs';
 import { folder, Program } from './support/programs.mjs';
 import { Client, freePort, SECRET } from './support/ring.mjs';
 
@@ -80,27 +81,33 @@ function opening(name, via) {
   return { hello: peer.hello(), packets };
 }
 
-/** Sequences of damaged, truncated or random packets, with or without a valid greeting first. */
+/** Sequences of damaged, truncated or random packets, with or without a valid handshake first. */
 function packetSequences({ hello, packets }) {
-  const real = fc.constantFrom(hello, ...packets);
+  const opening = Peer.dialHandshake(SECRET, hello, '').opening();
+  const real = fc.constantFrom(hello, opening, ...packets);
   const flip = ([bytes, at]) => bytes.map((byte, i) => (i === at % bytes.length ? ~byte : byte));
   const packet = fc.oneof(
     fc.tuple(real, fc.nat()).map(flip),
     fc.tuple(real, fc.nat()).map(([bytes, at]) => bytes.slice(0, at % bytes.length)),
     fc.oneof(fc.constant(hello), fc.uint8Array(), fc.string()),
   );
-  const sequence = fc.tuple(fc.constantFrom([hello], []), fc.array(packet, { minLength: 1 }));
-  return sequence.map((parts) => parts.flat());
+  const messages = fc.tuple(fc.constantFrom([opening], []), fc.array(packet, { minLength: 1 }));
+  return fc.tuple(
+    messages.map((parts) => parts.flat()),
+    fc.constantFrom(hello, undefined),
+  );
 }
 
 /** Sends the messages over a new socket, and returns once the server has closed it too. */
-async function send(url, path, messages) {
+async function send(url, path, messages, hello) {
   const socket = new WebSocket(url.replace('http', 'ws') + path);
   await once(socket, 'open');
   socket.on('error', () => {});
+  const closed = new Promise((resolve) => socket.on('close', resolve));
+  if (hello) assert.ok(await shakeHands(socket, SECRET, hello), 'the handshake failed');
   for (const message of messages) socket.send(message);
   socket.close(1000);
-  const code = await new Promise((resolve) => socket.on('close', resolve));
+  const code = await closed;
   assert.notEqual(code, INTERNAL_ERROR, 'a handler threw an error');
 }
 
@@ -126,7 +133,7 @@ for (const [runtime, start] of Object.entries({ Node: node, workerd })) {
   test(`no message ends a server on ${runtime}`, async (t) => {
     const urls = await start(t);
     const url = urls.rooms;
-    const { code, key } = await openRoom(url, { secret: SECRET });
+    const { code, key, pass } = await openRoom(url, { secret: SECRET });
     const bystander = new Guest(t, url, code);
     await bystander.hears('you');
 
@@ -147,9 +154,10 @@ for (const [runtime, start] of Object.entries({ Node: node, workerd })) {
         this.send(JSON.stringify({ ask: { ...VALID.ask, id: 'last' } }));
       });
       await bystander.hears('ask', ({ id }) => id === 'last');
-      const path = `/rooms/${code}/ring?pass=${bystander.pass}`;
-      const check = (messages) => send(url, path, messages);
-      await fc.assert(fc.asyncProperty(packetSequences(opening('K1', 'W')), check), RUNS);
+      // The room responds at once only to the presenter's node.
+      const path = `/rooms/${code}/ring?pass=${pass}`;
+      const check = (sequence) => send(url, path, ...sequence);
+      await fc.assert(fc.asyncProperty(packetSequences(opening('W', 'K1')), check), RUNS);
       bystander.say({ ping: true });
       await bystander.hears('pong');
       assert.equal(bystander.closed, null);
@@ -160,7 +168,7 @@ for (const [runtime, start] of Object.entries({ Node: node, workerd })) {
       await client.whole(1);
       assert.equal((await client.put('before', 'kept')).status, 204);
       // Fewer sockets than a node accepts from one address at once.
-      const check = (messages) => send(urls.node, `/rings/${RING}/socket`, messages);
+      const check = (sequence) => send(urls.node, `/rings/${RING}/socket`, ...sequence);
       await fc.assert(fc.asyncProperty(packetSequences(opening('X', 'A')), check), RUNS);
       assert.equal((await client.get('before')).text, 'kept');
     });

@@ -8,6 +8,7 @@ import { before, test } from 'node:test';
 import { WebSocket } from 'ws';
 import { bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
 import { startPeer } from '../wasm/support/load.mjs';
+import { shakeHands } from './support/handshake.mjs';
 import { observe, observerHello } from './support/observer.mjs';
 import { folder, until } from './support/programs.mjs';
 import { Client, SECRET } from './support/ring.mjs';
@@ -85,7 +86,7 @@ async function deploy(t, variables, data = folder(t)) {
     if (hello !== undefined) socket.send(hello);
     const closed = () => until(() => seen.code, WAIT_MS, 'the socket to close');
     const reply = () => until(() => seen.messages[0], WAIT_MS, 'a reply');
-    return { socket, closed, reply };
+    return { socket, closed, reply, seen };
   }
 
   /** With no node running and no call in progress, nothing is left that could start a node. */
@@ -106,24 +107,18 @@ function assertOneWake(probes) {
 test('a socket without the secret starts no node and writes no row', async (t) => {
   const edge = await deploy(t);
   const silent = await edge.open();
-  /** @type {[Uint8Array, string][]} */
-  const rejected = [
-    [nodeHello(OTHER), 'the secret does not match'],
-    [observerHello(1, OTHER), 'the secret does not match'],
-    [nodeHello(OTHER, { name: 'checker', config: { n: 2 } }), 'the secret does not match'],
-    [nodeHello(SECRET, { ring: 'other' }), 'the ring name does not match'],
-    [new Uint8Array(), 'the first message is not a valid handshake'],
-  ];
-  for (const [hello, reason] of rejected) {
-    const { socket, closed, reply } = await edge.open(hello);
-    // Only the first message counts.
-    socket.send(nodeHello(SECRET));
+  for (const hello of [nodeHello(OTHER), nodeHello(SECRET), observerHello(1)]) {
+    const { socket, closed, seen } = await edge.open();
+    assert.equal(await shakeHands(socket, OTHER, hello), null);
     assert.equal(await closed(), 4401);
-    assert.equal(String(await reply()), `\x02${reason}`);
+    assert.deepEqual(seen.messages.slice(1).map(String), ['\x02the secret does not match']);
   }
+  const empty = await edge.open(new Uint8Array());
+  assert.equal(String(await empty.reply()), '\x02the first message is not a valid handshake');
+  const unproved = await edge.open(Peer.dialHandshake(SECRET, nodeHello(SECRET), 'A').opening());
   assert.equal(await (await edge.open('text')).closed(), 1003);
   assert.equal(await (await edge.open(new Uint8Array(2 << 20))).closed(), 1009);
-  assert.equal(await silent.closed(), 4408);
+  assert.deepEqual([await silent.closed(), await unproved.closed()], [4408, 4408]);
   assert.deepEqual(await edge.probes(), Array(3).fill(UNTOUCHED));
 });
 
@@ -144,7 +139,7 @@ test('sockets without the secret do not keep a ring awake', async (t) => {
   await edge.when(({ isRunning }) => isRunning);
   const isAsleep = async () => {
     await edge.open();
-    assert.equal(await (await edge.open(nodeHello(OTHER))).closed(), 4401);
+    assert.equal(await shakeHands((await edge.open()).socket, OTHER, nodeHello(OTHER)), null);
     return (await edge.probes()).every(({ isRunning }) => !isRunning);
   };
   await until(isAsleep, WAIT_MS, 'the ring to sleep');
@@ -176,10 +171,21 @@ test('after a short visit, nodes with staggered starts stop at one deadline', as
 test('a node with the secret wakes a ring that has other than the default settings', async (t) => {
   const config = { n: 2, r: 1, w: 1 };
   const edge = await deploy(t, { ...STAGGERED, CONFIG: JSON.stringify(config) });
-  const { socket, reply } = await edge.open(nodeHello(SECRET, { config }));
-  assert.ok((await reply()).includes(SECRET, 'hex'), 'the reply is the hello of A');
+  const { socket } = await edge.open();
+  const hello = await shakeHands(socket, SECRET, nodeHello(SECRET, { config }), { dialled: 'A' });
+  assert.match(String(Buffer.from(hello)), /^DYNH.*A$/s);
   socket.close();
   assertOneWake(await edge.asleep());
+});
+
+test('a handshake survives when the ring falls asleep in the middle of it', async (t) => {
+  const edge = await deploy(t, { AWAKE_MS: '2000' });
+  await edge.client.view();
+  const { socket } = await edge.open();
+  const beforeProof = edge.asleep;
+  const welcome = await shakeHands(socket, SECRET, observerHello(1), { beforeProof });
+  assert.equal(welcome?.[0], 4, 'the first byte of a welcome');
+  assert.equal((await edge.probes())[0].starts, 2);
 });
 
 test('nodes that their alarms restart keep the deadline that they had', async (t) => {

@@ -6,6 +6,7 @@ import { once } from 'node:events';
 import { rmSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { WebSocket } from 'ws';
+import { shakeHands } from './support/handshake.mjs';
 import { nodeProgram } from './support/members.mjs';
 import { observerHello } from './support/observer.mjs';
 import { folder, Program, until } from './support/programs.mjs';
@@ -34,7 +35,6 @@ test('a socket that arrives while the node starts waits, and is then accepted', 
     rmSync(env.HOLD_JOURNAL);
   }
   await once(socket, 'open');
-  socket.send(observerHello(1, SECRET));
-  const [welcome] = await once(socket, 'message', { signal: AbortSignal.timeout(30_000) });
+  const welcome = await shakeHands(socket, SECRET, observerHello(1));
   assert.equal(welcome[0], 4, 'the first byte of a welcome');
 });

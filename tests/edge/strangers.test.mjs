@@ -5,6 +5,7 @@ import { before, test } from 'node:test';
 import { WebSocket } from 'ws';
 import { bundleNode, bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
 import { startPeer } from '../wasm/support/load.mjs';
+import { shakeHands } from './support/handshake.mjs';
 import { NO_GRACE } from './support/members.mjs';
 import { folder, Program, until } from './support/programs.mjs';
 import { Client, freePort, SECRET } from './support/ring.mjs';
@@ -58,12 +59,10 @@ class Socket {
     return until(() => this.socket.readyState === WebSocket.OPEN, WAIT_MS, 'an open socket');
   }
 
-  /** Sends the hello of `me` and returns the reply. */
-  async hello(me = peer(SECRET)) {
+  /** Runs the handshake as `me`, and returns the node's hello. */
+  async hello(me, secret = SECRET) {
     await this.opened();
-    this.send(me.hello());
-    await until(() => this.messages.length > 0 || this.closed, WAIT_MS, 'a greeting');
-    return this.messages[0];
+    return shakeHands(this.socket, secret, me.hello());
   }
 
   send(bytes) {
@@ -116,25 +115,41 @@ for (const [where, serve] of Object.entries(HOSTS)) {
   test(`a socket with another secret is closed and nothing passes (${where})`, async (t) => {
     const at = await serve(t);
     const client = new Client(`http://${at}`);
-    const { packets } = await greeted(t, at);
+    const { socket: friend, packets } = await greeted(t, at);
     const before = (await client.view()).counts.taken;
     assert.ok(packets.length > 0, 'there is a packet that would be taken from a friend');
     const wrong = new Socket(t, at);
     const stranger = peer(OTHER, 'Y');
-    await wrong.opened();
-    wrong.send(stranger.hello());
+    assert.equal(await wrong.hello(stranger, OTHER), null);
     for (const packet of packets) wrong.send(packet);
     assert.equal(await wrong.end(), 4401);
     const silent = new Socket(t, at);
     await silent.opened();
     for (const packet of packets) silent.send(packet);
     assert.equal(await silent.end(), 4401, 'a packet is no greeting');
-    const received = Buffer.concat([...wrong.messages, ...silent.messages]);
-    assert.ok(!received.includes(SECRET, 'hex'), 'the node disclosed its secret');
-    assert.match(received.toString(), /secret/);
+    const refused = Buffer.concat([...wrong.messages, ...silent.messages]);
+    assert.match(refused.toString(), /the secret does not match/);
+    assert.doesNotMatch(refused.toString(), /DYN[HF]/, 'a stranger got a hello or a frame');
+    const received = Buffer.concat([refused, ...friend.messages]);
+    assert.ok(!received.includes(SECRET, 'hex') && !received.includes(SECRET));
     const { counts, transport } = await client.view();
     assert.equal(counts.taken, before);
     assert.ok(transport.sockets_refused >= 2);
+  });
+
+  test(`the hello of 0.13.0 is refused although it has the secret (${where})`, async (t) => {
+    const socket = new Socket(t, await serve(t));
+    const hello = Buffer.from(peer(SECRET).hello());
+    hello.writeUInt16BE(7, 4);
+    await socket.opened();
+    socket.send(
+      Buffer.concat([hello.subarray(0, 34), Buffer.from(SECRET, 'hex'), hello.subarray(34)]),
+    );
+    assert.equal(await socket.end(), 4401);
+    assert.match(
+      String(Buffer.concat(socket.messages)),
+      /^.incompatible release: 0.13.0 and earlier/,
+    );
   });
 
   test(`a page that is not on the list gets no socket (${where})`, async (t) => {

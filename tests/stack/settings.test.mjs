@@ -91,34 +91,34 @@ test('a node that the ring refuses knows why', () =>
     await restart(world, world.machine('D'), config);
   }));
 
-test('nodes of an older release are named by the others, in refusals, and on the page', () =>
+test('nodes of an incompatible later release are named, in refusals and on the page', () =>
   runCase(ring(4), async ({ world }) => {
-    const old = world.machines.slice(2);
-    const isOld = (peer) => old.some(({ id }) => id === peer.node());
+    const later = world.machines.slice(2);
+    const isLater = (peer) => later.some(({ id }) => id === peer.node());
     const { hello, greet, report } = Peer.prototype;
-    const asRelease050 = {
+    const asLaterRelease = {
       hello() {
-        return isOld(this) ? hello.call(this).with(5, 6) : hello.call(this);
+        return isLater(this) ? hello.call(this).with(5, 99) : hello.call(this);
       },
       greet(bytes) {
-        if (isOld(this)) throw new Error('incompatible release: update all nodes');
+        if (isLater(this)) throw new Error('incompatible release: update all nodes');
         return greet.call(this, bytes);
       },
       report(...query) {
-        return { ...report.apply(this, query), ...(isOld(this) && { wire_version: undefined }) };
+        return { ...report.apply(this, query), ...(isLater(this) && { wire_version: 99 }) };
       },
     };
-    const restore = replace(Object.entries(asRelease050).map((one) => [Peer.prototype, ...one]));
+    const restore = replace(Object.entries(asLaterRelease).map((one) => [Peer.prototype, ...one]));
     onTestFinished(restore);
-    for (const machine of old) await restart(world, machine, world.config);
+    for (const machine of later) await restart(world, machine, world.config);
     await world.scheduler.pass(5_000);
     const [{ host, thread }] = world.machines;
-    const reason = 'incompatible release: C runs an older one than A; update all nodes';
+    const reason = 'incompatible release: A runs an older one than C; update all nodes';
     expect(world.machines[0].status().problem).toContain(`cannot connect to C, D (${reason})`);
-    const removal = thread.run(() => host.operator.remove(old[0].id, false));
+    const removal = thread.run(() => host.operator.remove(later[0].id, false));
     expect((await world.scheduler.settle(removal)).value.refusal).toContain(reason);
     expect(conflictText((await world.openPage()).members)).toBe(
-      'C and D run an older release, and cannot connect to the other nodes. Update all nodes.',
+      'A and B run an older release, and cannot connect to the other nodes. Update all nodes.',
     );
     restore();
   }));

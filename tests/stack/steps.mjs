@@ -3,6 +3,7 @@
 // A step with `needsRecovery` is skipped in a ring that has turned `safe_recovery` off.
 
 import fc from 'fast-check';
+import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { Observer } from '../../www/shared/observer/observer';
 import { Channels } from '../../www/src/engine/peer/channels';
 import { dial } from '../../www/src/engine/peer/socket';
@@ -54,7 +55,13 @@ function restart({ world, oracle }, machine) {
 function observe(world, machine, onLink = () => {}) {
   const thread = new Thread(world.scheduler, 'observer');
   const started = thread.run(() => {
-    const observer = new Observer({ secret: RING.secret, connect: dial, onLink, onRefusal() {} });
+    const observer = new Observer({
+      Peer,
+      secret: RING.secret,
+      connect: dial,
+      onLink,
+      onRefusal() {},
+    });
     if (machine.runtime === 'worker') new Channels(RING, 'observer', observer.links);
     else observer.links.want([{ name: machine.name, address: machine.address }]);
     thread.cleanups.add(() => observer.close());

@@ -42,7 +42,7 @@ async function begin(world, { kinds = [], seed = '1', ...plan } = {}) {
   const { value: ring } = await scheduler.settle(
     thread.run(async () => {
       const address = hosts === 'worker' ? undefined : addressOf('A');
-      const ring = new StressRing({ secret: RING.secret, connect: dial, address });
+      const ring = new StressRing({ Peer, secret: RING.secret, connect: dial, address });
       if (!address) new Channels(RING, 'observer', ring.links);
       await ring.connect(5_000);
       return ring;

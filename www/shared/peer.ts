@@ -76,6 +76,20 @@ export interface HealthCheck {
   free(): void;
 }
 
+/** One end of a socket's handshake, in which both ends prove that they know the secret. */
+export interface Handshake {
+  /** Returns the caller's first message. */
+  opening(): Uint8Array;
+  /** Takes the other end's next message, and returns the reply, if any. Throws to refuse it. */
+  receive(message: Uint8Array): Uint8Array | undefined;
+  /** Returns the other end's hello, once that end has proved itself and until it is accepted. */
+  provedHello(): Uint8Array | undefined;
+  /** Accepts that hello, and returns this end's last message. Only a server passes its own hello. */
+  acceptHello(ownHello?: Uint8Array): Uint8Array;
+  isComplete(): boolean;
+  free(): void;
+}
+
 export interface Peer {
   node(): number;
   journalKept(): number;
@@ -88,7 +102,7 @@ export interface Peer {
   isMember(): boolean;
   hello(): Uint8Array;
   /**
-   * The other side's first message: its node id. Throws a sentence when it may not come in, named
+   * Returns the node id in the other side's hello. Throws a sentence when it may not come in, named
    * `Oneself` when it says that it is this very node, and `OtherSettings` or `OtherRelease`
    * when those differ. It is named `RingHasZones` if the other side lacks only a zone.
    */
@@ -100,7 +114,6 @@ export interface Peer {
   conflicts(): Conflict[];
   /** Names the nodes whose links are held up by a large packet. */
   setCongested(nodes: Uint32Array): void;
-  admits(secret: string): boolean;
   receive(bytes: Uint8Array): void;
   /** Gives the request's number. 0 for `w` or `r`: the ring's. Throws a sentence when refused. */
   put(
@@ -192,4 +205,8 @@ export interface PeerClass {
   sender(bytes: Uint8Array): number | undefined;
   /** The nodes that a packet's frames are for. */
   route(bytes: Uint8Array): ArrayLike<number>;
+  /** Begins a handshake as the caller. `dialled` is the expected node's name, or empty. */
+  dialHandshake(secret: string, hello: Uint8Array, dialled: string): Handshake;
+  /** Begins a handshake as the server with this name. */
+  listenHandshake(secret: string, name: string): Handshake;
 }

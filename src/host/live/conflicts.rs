@@ -66,7 +66,7 @@ impl Host {
         self.expire_conflicts(now);
         let Some(member) = self.view().membership().member(node) else { return };
         let reported = Conflict { node, name: member.name.to_string(), reason: reason.into() };
-        // A known reason may be in this node's own words, and an older release says less.
+        // A known reason may be in this node's own words.
         self.conflicts.add(self.conflicts.with(node).cloned().unwrap_or(reported));
     }
 

@@ -1,11 +1,11 @@
-//! The handshake of a link: the hello that a host sends, and which hellos it accepts.
+//! The hello that a host sends, and which hellos it accepts.
 
 use super::conflicts::Conflict;
 use super::{Host, Refused};
-use crate::wire::{DecodeError, Hello, Secret};
+use crate::wire::{DecodeError, Hello};
 
 impl Host {
-    /// Sent first over every new socket, by both sides.
+    /// Returns the hello that names this node on a new link.
     pub fn hello(&self) -> Hello {
         Hello {
             ring: self.ring,
@@ -13,11 +13,13 @@ impl Host {
             name: self.start.name.clone(),
             address: self.start.address.clone(),
             settings: self.settings(),
-            secret: self.start.secret,
         }
     }
 
-    /// What the other side sent first: who it is, when it may come in.
+    /// Returns the other side's hello, if that node can work with this one.
+    ///
+    /// A hello proves nothing. On a socket, pass only what
+    /// [`Handshake::proved_hello`](crate::Handshake::proved_hello) returns.
     pub fn greet(&mut self, bytes: &[u8]) -> Result<Hello, Refused> {
         self.greet_with_conflict(bytes).map_err(|(refused, _)| refused)
     }
@@ -59,10 +61,6 @@ impl Host {
             DecodeError::OtherVersion { .. } => Refused::OtherRelease,
             _ => Refused::NotAHello,
         })?;
-        // The secret first, and whole: whoever has not got it learns nothing else.
-        if !self.start.secret.admits(&hello.secret) {
-            return Err(Refused::Unwelcome);
-        }
         if hello.ring != self.ring {
             return Err(Refused::OtherRing);
         }
@@ -74,9 +72,5 @@ impl Host {
             return Err(Refused::Oneself);
         }
         Ok(hello)
-    }
-
-    pub fn admits(&self, secret: &Secret) -> bool {
-        self.start.secret.admits(secret)
     }
 }

@@ -2,8 +2,7 @@
 //!
 //! All members of a ring have a zone, or none has. Two checks ensure that:
 //!
-//! - Whether the ring has zones is part of the settings in the handshake. So releases without
-//!   zones, which would admit any node, get no link to such a ring.
+//! - Whether the ring has zones is part of the settings in the hello.
 //! - A member admits only a node whose zone fits its view.
 //!
 //! A node that has lost its disk, and was given no zone, cannot know which kind its ring is. It
@@ -137,10 +136,9 @@ impl Host {
     /// Describes a hello that differs from this node's only in whether the ring has zones.
     pub(super) fn zone_disagreement(&self, other: &str) -> String {
         match self.claims_zones() {
-            true if self.view().ring().is_known() => format!(
-                "the ring has zones, but {other} has none. Start {other} with --zone, which needs \
-                 release 0.9.0 or later"
-            ),
+            true if self.view().ring().is_known() => {
+                format!("the ring has zones, but {other} has none. Start {other} with --zone")
+            }
             true => needless_zone(&self.start.name),
             false => needless_zone(other),
         }

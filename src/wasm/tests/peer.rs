@@ -145,7 +145,7 @@ fn bad_options_journals_metadata_and_secrets_are_refused() {
     let mut one = peer("A", true, &[]);
     assert!(one.put(b"k", b"v", "[1]", "", 0, None).is_err());
     assert!(one.put(b"k", b"v", "", "nonsense", 0, None).is_err());
-    assert!(one.admits(SECRET) && !one.admits("") && !one.admits(&"0".repeat(32)));
+    assert!(Peer::listen_handshake("", "A").is_err());
     assert!(one.greet(&one.hello()).is_err(), "it is itself");
     one.receive(b"nonsense");
     assert_eq!(number(&one.counts(), "mangled"), 1.0);

@@ -1,6 +1,7 @@
 // A class's real ring: all nodes in one process, each with a socket of its own to the room.
 
 import { WebSocket } from 'ws';
+import { shakeHands } from './handshake.mjs';
 import { sleep, until } from './programs.mjs';
 
 const bytes = (text) => new TextEncoder().encode(text);
@@ -16,6 +17,7 @@ export class ClassNode {
   constructor({ Peer, ring, secret, name, url, code, pass }) {
     const options = { ring, secret, name, found: name === 'W' };
     this.name = name;
+    this.secret = secret;
     this.peer = new Peer(JSON.stringify(options), new Uint8Array());
     this.address = `${url.replace('http', 'ws')}/rooms/${code}/ring?pass=${pass}`;
     this.open();
@@ -25,7 +27,11 @@ export class ClassNode {
     this.isShut = false;
     this.socket = new WebSocket(this.address);
     this.socket.on('error', () => {});
-    this.socket.on('open', () => this.socket.send(this.peer.hello()));
+    this.socket.on('open', () => {
+      shakeHands(this.socket, this.secret, this.peer.hello(), {
+        onHello: (hello) => this.#greet(hello),
+      });
+    });
     this.socket.on('message', (data) => this.#heard(data));
     this.socket.on('close', () => {
       this.#isAnswered = false;
@@ -37,18 +43,22 @@ export class ClassNode {
   /** The lid: nothing comes, nothing goes, and no time passes. */
   shut() {
     this.isShut = true;
+    this.#isAnswered = false;
     clearTimeout(this.#timer);
     this.socket.close();
   }
 
-  #heard(data) {
+  #greet(hello) {
     if (this.isShut) return;
-    if (this.#isAnswered) this.peer.receive(data);
-    else {
-      this.#isAnswered = true;
-      const via = this.peer.greet(data);
-      if (!this.peer.isMember()) this.peer.join(via);
-    }
+    this.#isAnswered = true;
+    const via = this.peer.greet(hello);
+    if (!this.peer.isMember()) this.peer.join(via);
+    this.pump();
+  }
+
+  #heard(data) {
+    if (this.isShut || !this.#isAnswered) return;
+    this.peer.receive(data);
     this.pump();
   }
 
@@ -56,7 +66,7 @@ export class ClassNode {
     if (this.isShut) return;
     for (let wants = this.peer.pump(); ; wants = this.peer.pump()) {
       for (const { bytes: packet } of wants.packets) {
-        if (this.socket.readyState === WebSocket.OPEN) this.socket.send(packet);
+        if (this.#isAnswered) this.socket.send(packet);
         this.sent += 1;
       }
       for (const reply of wants.replies) {

@@ -3,6 +3,7 @@
 
 import { runnerImport } from 'vite';
 import { inRoot } from '../../../tools/lib/paths.mjs';
+import { startPeer } from '../../wasm/support/load.mjs';
 import { until } from './programs.mjs';
 
 /**
@@ -13,6 +14,7 @@ import { until } from './programs.mjs';
 export const load = async (path) =>
   (await runnerImport(inRoot(path), { configFile: false })).module;
 
+export const { Peer } = startPeer();
 const { Observer } = await load('www/shared/observer/observer.ts');
 export const { dial } = await load('www/server/adapters/node/sockets.ts');
 export const { observerHello } = await load('www/shared/links/envelope.ts');
@@ -28,7 +30,7 @@ export async function observe(t, address, secret) {
   const onRefusal = (/** @type {string} */ _, /** @type {string} */ reason) => {
     refusal = reason;
   };
-  const observer = new Observer({ secret, connect: dial, onLink() {}, onRefusal });
+  const observer = new Observer({ Peer, secret, connect: dial, onLink() {}, onRefusal });
   t.after(() => observer.close());
   observer.links.want([{ name: '', address }]);
   const isLinked = () => observer.links.nodes().length > 0;

@@ -1,7 +1,7 @@
 // The product's stress test, beside faults that a test causes from outside.
 
 import assert from 'node:assert/strict';
-import { dial, load } from './observer.mjs';
+import { dial, load, Peer } from './observer.mjs';
 import { until } from './programs.mjs';
 
 const { StressRing } = await load('www/shared/stress/ring.ts');
@@ -17,7 +17,7 @@ const PACE = { clients: 6, paceMs: 10, numbersPerKey: 5 };
  */
 export async function underStress({ url, secret }, work, { numbersPerKey, ...pace } = PACE) {
   const address = `${url.replace('http', 'ws')}/socket`;
-  const ring = new StressRing({ secret, address, connect: dial });
+  const ring = new StressRing({ Peer, secret, address, connect: dial });
   try {
     await ring.connect(30_000);
     const plan = { durationMs: Infinity, settleMs: 300_000, faults: [], seed: `${Math.random()}` };

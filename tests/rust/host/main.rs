@@ -212,7 +212,7 @@ fn a_key_of_256_siblings_asks_its_clients_to_read_first_and_takes_what_has() {
 }
 
 #[test]
-fn who_has_another_secret_or_other_settings_is_not_let_in_and_learns_nothing() {
+fn a_hello_of_another_ring_or_with_other_settings_is_refused() {
     let mut ring = Loopback::ring(&["A"], 5);
     let now = ring.clock();
     let hello = |change: &dyn Fn(&mut Start)| {
@@ -225,7 +225,7 @@ fn who_has_another_secret_or_other_settings_is_not_let_in_and_learns_nothing() {
     let good = hello(&|_| {});
     assert!(ring.host(0).greet(&good).is_ok());
     let stranger = hello(&|start| start.secret = other);
-    assert_eq!(ring.host(0).greet(&stranger).unwrap_err(), Refused::Unwelcome);
+    assert_eq!(ring.host(0).greet(&stranger).unwrap_err(), Refused::OtherRing);
     let differing = hello(&|start| start.partitioning = Partitioning::Equal { partitions: 256 });
     assert_eq!(ring.host(0).greet(&differing).unwrap_err(), Refused::OtherSettings);
     assert_eq!(ring.host(0).greet(&good[..7]).unwrap_err(), Refused::NotAHello);

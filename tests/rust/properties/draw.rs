@@ -13,7 +13,7 @@ use dynamo_playground::protocol::message::{
     Admin, Asks, Beat, Beats, Branch, BranchHash, BurialStep, Different, Failure, FailureReason,
     Identity, Input, Keys, Message, Newcomer, Op, Put, Replication, Reply, Wanted, Write,
 };
-use dynamo_playground::wire::{Hello, RingId, Secret};
+use dynamo_playground::wire::{Hello, RingId};
 use proptest::prelude::*;
 
 /// Mostly small, sometimes at the end of its range.
@@ -366,14 +366,12 @@ pub fn write() -> impl Strategy<Value = Write> {
 
 pub fn hello() -> impl Strategy<Value = Hello> {
     let who = (any::<[u8; 16]>(), node(), "[A-Za-z0-9_-]{1,16}", "(wss?://[!-~]{1,40})?");
-    let what = (any::<u64>(), any::<[u8; 16]>());
-    (who, what).prop_map(|((ring, node, name, address), (settings, secret))| Hello {
+    (who, any::<u64>()).prop_map(|((ring, node, name, address), settings)| Hello {
         ring: RingId(ring),
         node,
         name,
         address,
         settings,
-        secret: Secret::new(secret),
     })
 }
 

@@ -98,7 +98,6 @@ proptest! {
         prop_assert_eq!((heard.ring, heard.node), (hello.ring, hello.node));
         prop_assert_eq!(heard.settings, hello.settings);
         prop_assert_eq!((heard.name, heard.address), (hello.name, hello.address));
-        prop_assert!(heard.secret.admits(&hello.secret));
     }
 
     #[test]

@@ -38,7 +38,7 @@ impl Link {
             }
             Transport::WebSocket => {
                 let url = format!("{}/{ring}", relay_url().await);
-                let socket: Socket = from_handle(Socket::open(&url, Vec::new(), wake));
+                let socket: Socket = from_handle(Socket::open(&url, wake));
                 let deadline_ms = now_ms() + CONNECT_MS_MAX;
                 while socket.state() == WebSocket::CONNECTING && now_ms() < deadline_ms {
                     alarm.sleep_until(deadline_ms).await;

@@ -1,9 +1,7 @@
 //! Packets that are none, each for one reason.
 
 use dynamo_playground::base::id::NodeId;
-use dynamo_playground::wire::{
-    FORMAT_VERSION, FRAME_BYTES_MAX, HEADER_BYTES, Hello, RingId, Secret,
-};
+use dynamo_playground::wire::{FORMAT_VERSION, FRAME_BYTES_MAX, HEADER_BYTES, Hello, RingId};
 
 use crate::{frame_around, frame_of, good};
 
@@ -83,7 +81,6 @@ fn headers() -> Vec<(&'static str, Vec<u8>)> {
         name: "A".into(),
         address: "".into(),
         settings: 1,
-        secret: Secret::new([9; 16]),
     };
     vec![
         ("empty", vec![]),

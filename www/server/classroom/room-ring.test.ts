@@ -2,6 +2,7 @@ import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { INTERNAL_ERROR } from '../../shared/guard.ts';
 import { encodeEnvelope } from '../../shared/links/envelope.ts';
 import { CLOSE, PACKET_BYTES_MAX, type Wire } from '../../shared/links/link.ts';
+import { Peer, RemoteEnd } from '../../shared/links/test-support.ts';
 import { passIn } from '../../shared/room-texts.ts';
 import { connect } from './connection.ts';
 import { Room, type Voice } from './room.ts';
@@ -10,29 +11,28 @@ import { Rooms, roomsFace } from './rooms.ts';
 import { presenterPass } from './tokens.ts';
 
 const SECRET = '0123456789abcdef0123456789abcdef';
+const OTHER = 'f'.repeat(32);
 const LINK = `#ring=class.${SECRET}`;
 /** A node is numbered by its name's letters; a packet is the numbers that it is for. */
 const idOf = (name: string) => (name.charCodeAt(0) % 32) * 8 + Number(name[1] ?? 0);
 const reader: PacketReader = {
   ring: () => ({
     hello: () => Uint8Array.of(7, 0),
-    greet: ([secret = 0, node = 0]) => {
-      if (secret !== 7) throw new Error('the secret is another');
-      return node;
-    },
+    greet: ([, node = 0]) => node,
     nodeNamed: idOf,
     free: () => {},
   }),
+  listenHandshake: (secret) => Peer.listenHandshake(secret, 'room'),
   route: (packet) => packet,
   traffic: (packet, most) => [...packet].slice(0, most).flatMap((to) => [idOf('K1'), to, 1]),
   kindName: (kind) => `kind ${kind}`,
 };
 
 class FakeWire implements Wire {
-  sent: number[][] = [];
+  sent: Uint8Array[] = [];
   closed: number | null = null;
   waiting = 0;
-  send = (packet: Uint8Array | string) => void this.sent.push([...(packet as Uint8Array)]);
+  send = (packet: Uint8Array | string) => void this.sent.push(packet as Uint8Array);
   queued = () => this.waiting;
   close = (code: number) => {
     this.closed ??= code;
@@ -41,12 +41,14 @@ class FakeWire implements Wire {
 
 let room: Room;
 let ring: RoomRing;
+let remotes: RemoteEnd[];
 const heard: string[] = [];
 const passes = new Map([['W', presenterPass('key')]]);
 
 beforeEach(() => {
   vi.useFakeTimers();
   heard.length = 0;
+  remotes = [];
   const voice: Voice = { say: (text) => void heard.push(text), close: () => {}, queued: () => 0 };
   room = new Room({ code: '482193', key: 'key', ended: () => {} });
   room.heard(room.enter(voice), '{"hello":{"key":"key"}}');
@@ -63,30 +65,64 @@ afterEach(() => {
   vi.useRealTimers();
 });
 
-function node(
+/** Also lets the other nodes go on, which may have waited for this one. */
+function shakeHands(
+  wire: FakeWire,
   name: string,
-  secret = 7,
-  pass = passes.get(name) ?? '',
-): { wire: FakeWire; link: RingLink } {
-  const wire = new FakeWire();
-  const link = ring.add(wire, pass);
-  ring.message(link, Uint8Array.of(secret, idOf(name)));
-  return { wire, link };
+  deliver: (bytes: Uint8Array) => void,
+  secret = SECRET,
+) {
+  const hello = Uint8Array.of(7, idOf(name));
+  const remote = new RemoteEnd({ secret, hello, sent: wire.sent, deliver }).respond();
+  for (const other of remotes) other.respond();
+  remotes.push(remote);
+  return remote;
 }
+
+function node(name: string, secret = SECRET, pass = passes.get(name) ?? '') {
+  const wire = new FakeWire();
+  const link: RingLink = ring.add(wire, pass);
+  const remote = shakeHands(wire, name, (message) => ring.message(link, message), secret);
+  return { wire, link, remote };
+}
+
+test('a node with another secret is told so, and one that waits for the presenter gets no packet', () => {
+  const [refusal = Uint8Array.of()] = node('K1', OTHER).wire.sent;
+  expect(new TextDecoder().decode(refusal)).toBe('\x02the secret does not match');
+  const presenter = node('W');
+  const sender = node('K1');
+  ring.closed(presenter.link);
+  const waiting = node('K2');
+  ring.message(sender.link, Uint8Array.of(idOf('K2')));
+  expect([waiting.wire.sent, waiting.wire.closed]).toEqual([[], null]);
+});
+
+test('a handshake for an earlier ring of the class does not count for the next', () => {
+  const wire = new FakeWire();
+  const link = ring.add(wire, passes.get('W') ?? '');
+  const deliver = (message: Uint8Array) => ring.message(link, message);
+  const hello = Uint8Array.of(7, idOf('W'));
+  const remote = new RemoteEnd({ secret: SECRET, hello, sent: wire.sent, deliver });
+  ring.found({ link: `#ring=next.${OTHER}`, via: 'W' });
+  expect([remote.respond().heard, wire.closed]).toEqual([undefined, CLOSE.goingAway]);
+});
 
 test('each node hears who takes it in, and packets go to those that they are for', () => {
   const first = node('K1');
-  expect(first.wire.sent).toEqual([]);
+  expect(first.remote.heard).toBeUndefined();
   const wall = node('W');
   const second = node('K2');
-  expect(first.wire.sent).toEqual([[7, idOf('W')]]);
-  expect(wall.wire.sent).toEqual([[7, 0]]);
-  expect(second.wire.sent).toEqual([[7, idOf('W')]]);
-  const packet = [idOf('K2'), idOf('W'), idOf('K9')];
-  ring.message(first.link, Uint8Array.from(packet));
+  const hellos = [first, wall, second].map(({ remote }) => [...(remote.heard ?? [])]);
+  expect(hellos).toEqual([
+    [7, idOf('W')],
+    [7, 0],
+    [7, idOf('W')],
+  ]);
+  const packet = Uint8Array.of(idOf('K2'), idOf('W'), idOf('K9'));
+  ring.message(first.link, packet);
   expect(second.wire.sent.at(-1)).toEqual(packet);
   expect(wall.wire.sent.at(-1)).toEqual(packet);
-  expect(first.wire.sent).toHaveLength(1);
+  expect(first.wire.sent).toEqual([]);
   vi.advanceTimersByTime(100);
   const passed = JSON.parse(heard.findLast((text) => text.includes('passed')) ?? '{}').passed;
   expect(passed.slice(0, 2)).toEqual([
@@ -97,7 +133,7 @@ test('each node hears who takes it in, and packets go to those that they are for
 
 test('who has no seat, another secret or nothing to say does not come in', () => {
   expect(node('K4').wire.closed).toBe(CLOSE.refused);
-  expect(node('K1', 8).wire.closed).toBe(CLOSE.refused);
+  expect(node('K1', OTHER).wire.closed).toBe(CLOSE.refused);
   const silent = new FakeWire();
   ring.add(silent, '');
   vi.advanceTimersByTime(5_000);
@@ -108,6 +144,7 @@ test('who has no seat, another secret or nothing to say does not come in', () =>
 });
 
 test('a flood is dropped, and what has no room on its way; one sent out is closed', () => {
+  node('W');
   const [one, other] = [node('K1'), node('K2')];
   const packet = Uint8Array.of(idOf('K2'));
   for (let i = 0; i < 5_000; i++) ring.message(one.link, packet);
@@ -127,19 +164,19 @@ test('a socket cannot take the place of another node, or send in its name', () =
   const [presenter, first, second] = [node('W'), node('K1'), node('K2')];
   for (const name of ['W', 'K1']) {
     for (const pass of ['', `${name}-0-0000000000000000`, passes.get('K2')]) {
-      expect(node(name, 7, pass).wire.closed).toBe(CLOSE.refused);
+      expect(node(name, SECRET, pass).wire.closed).toBe(CLOSE.refused);
     }
   }
   expect([presenter.wire.closed, first.wire.closed]).toEqual([null, null]);
   // The fake reader says that every frame is from K1.
   ring.message(second.link, Uint8Array.of(idOf('W')));
-  expect(presenter.wire.sent).toHaveLength(1);
+  expect(presenter.wire.sent).toEqual([]);
 });
 
 test('a refused socket gets no second attempt, and silent sockets are limited', () => {
   const first = node('K1');
-  const refused = node('K1', 8);
-  ring.message(refused.link, Uint8Array.of(7, idOf('K1')));
+  const refused = node('K1', OTHER);
+  shakeHands(refused.wire, 'K1', (message) => ring.message(refused.link, message));
   expect(first.wire.closed).toBeNull();
   const silent = Array.from({ length: 201 }, () => ring.add(new FakeWire(), ''));
   expect(silent.filter(({ isClosed }) => isClosed)).toEqual([silent[0]]);
@@ -147,11 +184,12 @@ test('a refused socket gets no second attempt, and silent sockets are limited', 
 
 test('an error in a handler closes that socket only', () => {
   const logged = vi.spyOn(console, 'error').mockImplementation(() => {});
+  node('W');
   const other = node('K2');
   const socket = new FakeWire();
   const place = { code: room.code, isRing: true, pass: passes.get('K1') ?? '' };
   const { message } = connect(socket, { room, ring }, place);
-  message(Uint8Array.of(7, idOf('K1')));
+  shakeHands(socket, 'K1', message);
   vi.spyOn(reader, 'route').mockImplementationOnce(() => {
     throw new TypeError('a bug');
   });

@@ -4,7 +4,10 @@
  */
 
 import { decodeEnvelope, isEnvelope } from '../../shared/links/envelope.ts';
+import { advance } from '../../shared/links/greeting.ts';
 import { CLOSE, Connection, PACKET_BYTES_MAX, type Wire } from '../../shared/links/link.ts';
+import { encodeRejection } from '../../shared/links/rejection.ts';
+import type { Handshake } from '../../shared/peer.ts';
 import { Buckets } from '../../shared/rate.ts';
 import type { ToAll } from '../../shared/room-texts.ts';
 import type { Room } from './room.ts';
@@ -13,6 +16,8 @@ import { PRESENTER } from './tokens.ts';
 export interface PacketReader {
   /** For the greetings of one ring; throws when its name or secret are none. */
   ring(name: string, secret: string): RingReader;
+  /** Begins a handshake in which the room is the server. */
+  listenHandshake(secret: string): Handshake;
   /** The nodes that a packet's frames are for. */
   route(packet: Uint8Array): ArrayLike<number>;
   /** `from, to, kind` of each of its frames, one after another. */
@@ -29,7 +34,7 @@ export interface RingReader {
   free(): void;
 }
 
-/** Sockets that have not sent their greeting yet. */
+/** Sockets that have not proved the secret yet. */
 const PENDING_MAX = 200;
 /** From one node; a ring of sixty in good health sends a tenth of it. */
 const RATE = { perSecond: 500, burst: 2_000 };
@@ -57,6 +62,7 @@ export class RoomRing {
   readonly #reader: PacketReader;
   readonly #room: Room;
   #ring: RingReader | null = null;
+  #secret = '';
   #founded: ToAll['ring'] = { link: '', via: '' };
   /** The names of the nodes that have connected, by number. */
   #names = new Map<number, string>();
@@ -79,10 +85,11 @@ export class RoomRing {
     const ring = this.#reader.ring(name, secret);
     this.#founded = founded;
     this.#ring = ring;
+    this.#secret = secret;
     this.#names = new Map();
   }
 
-  /** A socket that is open. Its first message is the node's greeting. */
+  /** A socket that is open. Its first messages are a handshake. */
   add(wire: Wire, pass: string): RingLink {
     const link = new RingLink(wire, pass);
     const [oldest] = this.#pending.add(link);
@@ -95,12 +102,13 @@ export class RoomRing {
     if (link.isClosed) return;
     if (typeof data === 'string') this.#drop(link, CLOSE.notBytes, 'expected a binary message');
     else if (data.length > PACKET_BYTES_MAX) this.#drop(link, CLOSE.tooLong, 'too long');
-    else if (link.name === null) this.#greet(link, data);
+    else if (link.name === null || link.handshake) this.#shakeHands(link, data);
     else if (link.buckets.take('') === 0 && this.#isFrom(link.name, data)) this.#pass(data);
   }
 
   closed(link: RingLink): void {
     link.isClosed = true;
+    link.endHandshake();
     this.#pending.delete(link);
     if (link.timer) clearTimeout(link.timer);
     if (link.name !== null && this.#links.get(link.name) === link) this.#links.delete(link.name);
@@ -112,17 +120,37 @@ export class RoomRing {
   }
 
   end(): void {
-    for (const link of [...this.#links.values()])
+    // A handshake in progress is about the old ring's secret.
+    const proving = [...this.#pending].filter(({ handshake }) => handshake);
+    for (const link of [...this.#links.values(), ...proving])
       this.#drop(link, CLOSE.goingAway, 'the ring has ended');
     this.#ring?.free();
     this.#ring = null;
     this.#founded = { link: '', via: '' };
   }
 
-  #greet(link: RingLink, hello: Uint8Array): void {
+  #shakeHands(link: RingLink, message: Uint8Array): void {
+    if (!this.#ring) {
+      this.#drop(link, CLOSE.refused, 'the class has no ring yet');
+      return;
+    }
+    link.handshake ??= this.#reader.listenHandshake(this.#secret);
+    let hello: Uint8Array | undefined;
+    try {
+      hello = advance(link.handshake, link.wire, message);
+    } catch (thrown) {
+      link.wire.send(encodeRejection(thrown as Error));
+      this.#drop(link, CLOSE.refused, (thrown as Error).message);
+      return;
+    }
+    if (hello) this.#greet(link, this.#ring, hello);
+    else if (link.handshake.isComplete()) link.endHandshake();
+  }
+
+  #greet(link: RingLink, ring: RingReader, hello: Uint8Array): void {
     let name: string;
     try {
-      name = this.#seatOf(hello, link.pass);
+      name = this.#seatOf(ring, hello, link.pass);
     } catch (thrown) {
       this.#drop(link, CLOSE.refused, (thrown as Error).message);
       return;
@@ -131,17 +159,17 @@ export class RoomRing {
     this.#pending.delete(link);
     const before = this.#links.get(name);
     link.name = name;
-    link.hello = hello.slice();
+    link.hello = hello;
     this.#links.set(name, link);
     if (before) this.#drop(before, CLOSE.superseded, 'replaced by a newer socket');
     for (const one of this.#links.values()) this.#answer(one);
   }
 
   /** Throws a sentence when this one may not come in. */
-  #seatOf(hello: Uint8Array, pass: string): string {
-    if (!this.#ring) throw new Error('the class has no ring yet');
-    const [id, name] = [this.#ring.greet(hello), this.#room.holderOf(pass)];
-    if (!name || this.#ring.nodeNamed(name) !== id) {
+  #seatOf(ring: RingReader, hello: Uint8Array, pass: string): string {
+    const id = ring.greet(hello);
+    const name = this.#room.holderOf(pass);
+    if (!name || ring.nodeNamed(name) !== id) {
       throw new Error('this node is not a participant, or its address lacks its pass');
     }
     if (name !== PRESENTER && !this.#room.places.claim(name)) throw new Error('the ring is full');
@@ -159,12 +187,12 @@ export class RoomRing {
 
   /** Each hears the greeting of the member that takes in; that one hears the room's own. */
   #answer(link: RingLink): void {
-    if (link.isAnswered) return;
+    if (link.isAnswered || !link.handshake) return;
     const { via } = this.#founded;
     const hello = link.name === via ? this.#ring?.hello() : this.#links.get(via)?.hello;
     if (!hello) return;
     link.isAnswered = true;
-    link.wire.send(hello);
+    link.wire.send(link.handshake.acceptHello(hello));
   }
 
   #pass(packet: Uint8Array): void {
@@ -173,7 +201,7 @@ export class RoomRing {
     for (const id of new Set(ids)) {
       const link = this.#links.get(this.#names.get(id) ?? '');
       // As a network does: what has no way, or no room on it, is lost.
-      if (link && !link.isFull) link.wire.send(packet);
+      if (link?.isAnswered && !link.isFull) link.wire.send(packet);
     }
     if (!isObserved) this.#show(packet);
   }

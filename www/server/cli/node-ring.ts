@@ -104,7 +104,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     journal,
     stallMs: stall_ms,
     connect: dial,
-    targets: flags.join,
+    targets: flags.join.map(({ name: label, address }) => ({ label, name: '', address })),
     rejoins: !found,
     onTrap: (thrown) =>
       stopBecause(name, `its wasm module crashed (${thrown}). Start it again`, 70),

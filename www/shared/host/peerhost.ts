@@ -4,9 +4,7 @@
  */
 
 import { REDIAL_MS_MAX, type Target } from '../links/dialler.ts';
-import { checkObserverHello } from '../links/envelope.ts';
 import { type Connect, type LinkOwner, Links } from '../links/links.ts';
-import { withZoneAdvice } from '../links/rejection.ts';
 import { Agent, type AgentOptions } from '../observer/agent.ts';
 import { type FaultState, Faults, type FaultTarget } from '../observer/faults.ts';
 import type { Dial, Peer, PeerClass, Reply, RequestOptions } from '../peer.ts';
@@ -43,14 +41,15 @@ export interface Gate {
 
 export interface HostOptions extends AgentOptions {
   ring: string;
+  secret: string;
   /** `mayFound` is false after the node has lost its disk in a ring with other members. */
   make: (journal: Uint8Array, mayFound: boolean) => Peer | Promise<Peer>;
-  packets: Pick<PeerClass, 'route' | 'sender'>;
+  packets: Pick<PeerClass, 'route' | 'sender' | 'dialHandshake' | 'listenHandshake'>;
   journal: Journal;
   connect: Connect;
   gate?: Gate;
-  /** Whom to keep a link to whatever the ring says. */
-  targets: readonly Target[];
+  /** Whom to keep a link to whatever the ring says. A label stands for a target in messages. */
+  targets: readonly (Target & { label?: string })[];
   /** The module is of no more use: only a new process or object helps. */
   onTrap: (thrown: unknown) => void;
   /** Another process has this node's name and answers. Left out, it is told, and tried again. */
@@ -129,7 +128,7 @@ export class PeerHost {
       call: (work) => this.#call(work),
       unavailable: this.#unavailable,
       log: options.log,
-      seeds: options.targets.map(({ name }) => name),
+      seeds: options.targets.map(({ label, name, address }) => label ?? (name || address)),
       refusals: this.#refusals,
       stall: () => this.#stall(),
       sendProbe: (...probe) => this.#agent.sendProbe(...probe),
@@ -150,7 +149,7 @@ export class PeerHost {
   }
 
   #linkOwner(): LinkOwner {
-    const { packets, secret, onTaken, gate } = this.#options;
+    const { packets, secret, name, onTaken, gate } = this.#options;
     const undialled = new Undialled();
     return {
       isReady: () => this.#peer !== null,
@@ -163,7 +162,8 @@ export class PeerHost {
         if (!gate?.intercepts(packet)) this.receive(packet);
       },
       keepsObserver: (id) => gate?.keepsObserver(id) ?? false,
-      greetObserver: (hello) => checkObserverHello(hello, secret),
+      dialHandshake: (hello, dialled) => packets.dialHandshake(secret, hello, dialled),
+      listenHandshake: () => packets.listenHandshake(secret, name),
       envelope: (bytes, link) => {
         if (link.observer !== null) gate?.onObserver(link.observer);
         this.#agent.receive(bytes, link);
@@ -185,10 +185,9 @@ export class PeerHost {
   }
 
   /** Whoever is at an address that this node has dialled does not accept it. */
-  #onRejected(address: string, given: string, isConflict = false, lacksZones = false): void {
+  #onRejected(address: string, reason: string, isConflict = false, lacksZones = false): void {
     // A node that has lost its disk learns here that its next hello must claim zones.
     if (isConflict && this.#call((peer) => peer.expectZones(lacksZones)) && lacksZones) return;
-    const reason = isConflict && this.#peer?.claimsZones() ? withZoneAdvice(given) : given;
     this.#lastRejection = { reason, until: Date.now() + REFUSAL_MS };
     const member = this.#dials?.find((dial) => dial.address === address);
     // The member may have connected since. No further handshake would then end the conflict.

@@ -81,13 +81,18 @@ async function started(given: object = {}, options: Partial<HostOptions> = {}, m
   const host = await PeerHost.start(all as HostOptions);
   onTestFinished(() => host.stop());
   const link = (node: number) => {
-    const one = host.links.add({ send: vi.fn(), close: vi.fn(), queued: () => 0 }) as Link;
+    const one = host.links.add({
+      send: vi.fn(),
+      close: vi.fn(),
+      queued: () => 0,
+      isChannel: true,
+    }) as Link;
     host.links.message(one, Uint8Array.of(7, node));
     return one;
   };
   const asked = () => peer.join.mock.calls.join('');
   const page = host.links.add({ send: vi.fn(), close: vi.fn(), queued: () => 0, isChannel: true });
-  host.links.message(page as Link, observerHello(1, ''));
+  host.links.message(page as Link, observerHello(1));
   const command = (type: string, args: object) => {
     const body = encodeBody({ id: 1, type, args });
     host.links.message(

@@ -6,8 +6,6 @@
  *     │── notice ───────────────▶│
  *     │── packet ─────── … ──    │
  *     │◀──────────────── waiting ─│   repeated until the packet has arrived
- *
- * Release 0.6.0 counts both messages as mangled packets, and ignores them.
  */
 
 /** No hello, packet or envelope starts with this byte. */

@@ -47,3 +47,9 @@ test('a success resets the backoff, and tells which node is at the address', () 
   dialler.want([A]);
   expect(dialled.slice(6).map(({ node }) => node)).toEqual([7, 7]);
 });
+
+test('a member’s name counts at a seed’s address, but not at one that two members have', () => {
+  const at = (address: string, names: string[]) => names.map((name) => ({ address, name }));
+  dialler.want([...at('ws://b', ['', 'B', 'B']), ...at('ws://c', ['C', 'D'])]);
+  expect(dialled.slice(1).map(({ name }) => name)).toEqual(['B', '']);
+});

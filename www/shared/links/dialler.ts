@@ -2,6 +2,7 @@
 
 export interface Target {
   address: string;
+  /** The node that must respond there. Empty if any member may. */
   name: string;
   /** Unknown until somebody there has been greeted. */
   node?: number;
@@ -36,7 +37,7 @@ export class Dialler {
   }
 
   want(targets: readonly Target[]): void {
-    const wanted = new Map(targets.slice(0, TARGETS_MAX).map((one) => [one.address, one]));
+    const wanted = byAddress(targets.slice(0, TARGETS_MAX));
     for (const [address, entry] of this.#entries) {
       if (wanted.has(address)) continue;
       if (entry.timer) clearTimeout(entry.timer);
@@ -93,6 +94,13 @@ export class Dialler {
     if (entry.tries === 0) entry.tries = 1;
     this.#connect(entry.target, () => this.failed(entry.target));
   }
+}
+
+/** A later target replaces an earlier one. If two members have one address, either may respond. */
+function byAddress(targets: readonly Target[]): Map<string, Target> {
+  const isShared = ({ address, name }: Target) =>
+    targets.some((other) => other.address === address && ![name, ''].includes(other.name));
+  return new Map(targets.map((one) => [one.address, isShared(one) ? { ...one, name: '' } : one]));
 }
 
 /** Jittered, so that those who lost the same node do not come back at one moment. */

@@ -1,13 +1,13 @@
 /**
- * The bytes of the observer protocol: its handshake, and the envelopes that carry its messages over
+ * The bytes of the observer protocol: its hellos, and the envelopes that carry its messages over
  * the links between nodes. No hello, packet or liveness message starts with one of these tags.
  *
- *   hello, welcome   tag · version · id (4) · the secret, in a hello
+ *   hello, welcome   tag · version · id (4)
  *   envelope         tag · to (4) · from (4) · observer (4) · JSON
  */
 
 const TAGS = { hello: 3, welcome: 4, command: 5, result: 6 } as const;
-const VERSION = 1;
+const VERSION = 2;
 const GREETING_BYTES = 6;
 const HEADER_BYTES = 13;
 
@@ -48,8 +48,8 @@ export function decodeEnvelope(bytes: Uint8Array): Envelope {
   };
 }
 
-function greeting(tag: number, id: number, text: string): Uint8Array {
-  const bytes = Uint8Array.of(tag, VERSION, 0, 0, 0, 0, ...new TextEncoder().encode(text));
+function greeting(tag: number, id: number): Uint8Array {
+  const bytes = Uint8Array.of(tag, VERSION, 0, 0, 0, 0);
   viewOf(bytes).setUint32(2, id);
   return bytes;
 }
@@ -64,22 +64,13 @@ function idIn(bytes: Uint8Array, tag: number): number {
 
 export const isObserverHello = (bytes: Uint8Array): boolean => bytes[0] === TAGS.hello;
 
-export const observerHello = (observer: number, secret: string): Uint8Array =>
-  greeting(TAGS.hello, observer, secret.toLowerCase());
+export const observerHello = (observer: number): Uint8Array => greeting(TAGS.hello, observer);
 
-/** Returns the observer's id. Compares the secret in constant time, and throws if it differs. */
-export function checkObserverHello(bytes: Uint8Array, secret: string): number {
-  const id = idIn(bytes, TAGS.hello);
-  const expected = observerHello(id, secret);
-  const difference = expected.reduce((bits, byte, i) => bits | (byte ^ (bytes[i] ?? 0)), 0);
-  if (difference !== 0 || bytes.length !== expected.length) {
-    throw new Error('the secret does not match');
-  }
-  return id;
-}
+/** Returns the id of the observer that sent a hello. */
+export const readObserverHello = (bytes: Uint8Array): number => idIn(bytes, TAGS.hello);
 
 /** A node's answer to an observer's hello. */
-export const welcome = (node: number): Uint8Array => greeting(TAGS.welcome, node, '');
+export const welcome = (node: number): Uint8Array => greeting(TAGS.welcome, node);
 
 /** Returns the id of the node that sent a welcome. */
 export const readWelcome = (bytes: Uint8Array): number => idIn(bytes, TAGS.welcome);

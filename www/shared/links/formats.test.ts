@@ -4,11 +4,11 @@ import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Budget } from './budget';
 import {
-  checkObserverHello,
   decodeEnvelope,
   encodeEnvelope,
   isEnvelope,
   observerHello,
+  readObserverHello,
   readWelcome,
   welcome,
 } from './envelope';
@@ -38,16 +38,13 @@ test('a packet is not taken for an envelope or a liveness message', () => {
   expect(messages.map(isOfLife)).toEqual([true, true, false]);
 });
 
-test('a handshake needs its tag, its version and the whole secret', () => {
-  const hello = observerHello(5, 'ABC');
-  expect([...hello]).toEqual([3, 1, 0, 0, 0, 5, 97, 98, 99]);
-  expect(checkObserverHello(hello, 'abc')).toBe(5);
-  for (const secret of ['ab', 'abcd', 'abd']) {
-    expect(() => checkObserverHello(hello, secret)).toThrow('does not match');
-  }
+test('an observer’s hello and its welcome need their tags and their version', () => {
+  const hello = observerHello(5);
+  expect([...hello]).toEqual([3, 2, 0, 0, 0, 5]);
+  expect([readObserverHello(hello), readWelcome(welcome(6))]).toEqual([5, 6]);
   expect(() => readWelcome(hello)).toThrow('not a valid handshake');
   expect(() => readWelcome(welcome(5).subarray(0, 5))).toThrow('not a valid handshake');
-  expect(() => readWelcome(welcome(5).with(1, 2))).toThrow('incompatible release');
+  expect(() => readWelcome(welcome(5).with(1, 1))).toThrow('incompatible release');
 });
 
 test('of two processes, exactly one is the older', () => {

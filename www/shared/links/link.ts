@@ -1,6 +1,7 @@
 /** One connection of the link layer, and its limits. */
 
 import { FRAME_BYTES_MAX } from '../generated/limits.ts';
+import type { Handshake } from '../peer.ts';
 import { Buckets } from '../rate.ts';
 import { Budget } from './budget.ts';
 import { Congestion } from './congestion.ts';
@@ -19,7 +20,7 @@ export interface Wire {
 
 export const PACKET_BYTES_MAX = FRAME_BYTES_MAX;
 const QUEUED_BYTES_MAX = 4 * PACKET_BYTES_MAX;
-const GREETING_MS = 5_000;
+export const GREETING_MS = 5_000;
 /** No stranger can open a channel, and a browser that starts many workers is slow. */
 const CHANNEL_GREETING_MS = 20_000;
 /** Of what has been sent and not been heard of since; a fast link has some of it in its buffers. */
@@ -43,6 +44,8 @@ export const CLOSE = {
 export class Connection {
   readonly wire: Wire;
   timer: ReturnType<typeof setTimeout> | null = null;
+  /** Present while a socket's handshake is in progress. */
+  handshake: Handshake | null = null;
 
   constructor(wire: Wire) {
     this.wire = wire;
@@ -57,6 +60,17 @@ export class Connection {
   expectGreeting(onLate: () => void): void {
     this.timer = setTimeout(onLate, this.wire.isChannel ? CHANNEL_GREETING_MS : GREETING_MS);
   }
+
+  endHandshake(): void {
+    this.handshake?.free();
+    this.handshake = null;
+  }
+}
+
+/** Who is at the other end of a link, according to its hello. */
+export interface Party {
+  kind: 'node' | 'observer';
+  id: number;
 }
 
 /** The packets of nodes that have entered and left one end of a link. */
@@ -66,13 +80,15 @@ export interface PacketCounts {
 }
 
 export class Link extends Connection {
+  /** Known once its hello has been accepted, which may be before the handshake is complete. */
+  party: Party | null = null;
   /** Known once the other side has been greeted, and has its name for itself. */
   node: number | null = null;
   /** Which node it says that it is. */
   claim: number | null = null;
   /** The id of the observer at the other end, if that is not a node. */
   observer: number | null = null;
-  /** The process at the other end; a classroom and older tabs say nothing of theirs. */
+  /** The process at the other end; a class's server says nothing of its own. */
   life: Life | null = null;
   /** Whether it has answered since it was last asked for a sign of life. */
   isAlive = false;

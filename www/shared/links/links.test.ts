@@ -1,9 +1,10 @@
 import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { backoff, type Target } from './dialler';
-import { checkObserverHello, encodeEnvelope, observerHello, welcome } from './envelope';
+import { encodeEnvelope, observerHello, welcome } from './envelope';
 import { answerOf, type Life, lifeIn, QUESTION } from './life';
 import { CLOSE, type Link, PACKET_BYTES_MAX, type Wire } from './link';
 import { LINKS_MAX, type LinkOwner, Links, OBSERVERS_MAX } from './links';
+import { Peer, RemoteEnd } from './test-support';
 
 const ME = 1;
 const SECRET = 'ab'.repeat(16);
@@ -20,13 +21,14 @@ class Owner implements LinkOwner {
   hello = () => bytes(7, ME);
   route = (packet: Uint8Array) => packet;
   sender = (packet: Uint8Array) => packet.at(-1);
-  greetObserver = (hello: Uint8Array) => checkObserverHello(hello, SECRET);
+  dialHandshake = (hello: Uint8Array, name: string) => Peer.dialHandshake(SECRET, hello, name);
+  listenHandshake = () => Peer.listenHandshake(SECRET, 'A');
   envelope = vi.fn();
   receive = (packet: Uint8Array) => void this.received.push(packet);
   linked = (node: number) => void this.told.push(node);
   alien = (address: string) => void this.aliens.push(address);
   greet = (hello: Uint8Array) => {
-    if (hello[0] !== 7) throw new Error('the secret is another');
+    if (hello[0] !== 7) throw new Error('the ring is another');
     return hello[1] ?? 0;
   };
 }
@@ -55,25 +57,24 @@ beforeEach(() => {
 
 afterEach(() => vi.useRealTimers());
 
-/** `life` is what the process at the other end says of itself; a tab says nothing. */
+/** Greets the tested end with this hello, in a handshake unless the link is a channel. */
+function greet(link: Link, hello: Uint8Array, secret = SECRET) {
+  const deliver = (message: Uint8Array) => links.message(link, message);
+  if (link.wire.isChannel) return void deliver(hello);
+  const { sent } = link.wire as FakeWire;
+  const server = link.target ? link.target.name || 'seed' : undefined;
+  return new RemoteEnd({ secret, hello, server, sent, deliver }).respond().heard;
+}
+
+/** `life` is what the process at the other end says of itself; a class's server says nothing. */
 function linked(node: number, target: Target | null = null, life: Life | null = null) {
   const wire = new FakeWire();
   const link = links.add(wire, target) as Link;
-  links.message(link, bytes(7, node));
+  greet(link, bytes(7, node));
   if (life) links.message(link, answerOf(life));
   wire.sent.length = 0;
   return { wire, link };
 }
-
-test('the caller sends its hello first, and the server only in reply to a valid one', () => {
-  const [outgoing, incoming] = [new FakeWire(), new FakeWire()];
-  links.add(outgoing, { address: 'ws://b', name: 'B' });
-  expect(outgoing.sent[0]).toEqual(bytes(7, ME));
-  const link = links.add(incoming) as Link;
-  expect(incoming.sent).toEqual([]);
-  links.message(link, bytes(7, 2));
-  expect(incoming.sent[0]).toEqual(bytes(7, ME));
-});
 
 test('nothing passes a socket that has not greeted, and a wrong greeting ends it', () => {
   const wire = new FakeWire();
@@ -206,8 +207,8 @@ test('a socket to oneself is none, and of two processes of one name the older st
   vi.advanceTimersByTime(1_000);
   const wire = new FakeWire();
   const link = links.add(wire) as Link;
-  links.message(link, bytes(7, ME));
-  const own = lifeIn(wire.sent[1] ?? bytes()) as Life;
+  greet(link, bytes(7, ME));
+  const own = lifeIn(wire.sent[0] ?? bytes()) as Life;
   links.message(link, answerOf(own));
   expect(wire.closed).toBe(CLOSE.refused);
   expect(linked(ME, null, { ms: 999, id: 2 }).wire.closed).toBe(CLOSE.taken);
@@ -320,8 +321,7 @@ test('a node that no side lists reaches both, unless the partition is total', ()
 function observing(id: number, secret = SECRET) {
   const wire = new FakeWire();
   const link = links.add(wire) as Link;
-  links.message(link, observerHello(id, secret));
-  return { wire, link };
+  return { wire, link, heard: greet(link, observerHello(id), secret) };
 }
 
 const result = (size: number) =>
@@ -329,8 +329,8 @@ const result = (size: number) =>
 
 test('an observer needs the secret, is not a node, and cannot send packets', () => {
   expect(observing(5, 'cd'.repeat(16)).wire.closed).toBe(CLOSE.refused);
-  const { wire, link } = observing(5);
-  expect(wire.sent[0]).toEqual(welcome(ME));
+  const { heard, link } = observing(5);
+  expect(heard).toEqual(welcome(ME));
   links.message(link, bytes(ME));
   expect([links.nodes(), owner.told, owner.received]).toEqual([[], [], []]);
 });
@@ -399,7 +399,7 @@ test.each([
     .map((is) => (is ? channel() : new FakeWire())) as FakeWire[];
   for (const [id, wire] of [old, next].entries()) {
     const link = links.add(wire as FakeWire) as Link;
-    links.message(link, bytes(7, 2));
+    greet(link, bytes(7, 2));
     links.message(link, answerOf({ ms: 1, id }));
   }
   expect([old?.closed, next?.closed]).toEqual([given[2], null]);

@@ -6,8 +6,6 @@ test.each([
   ['OtherRelease', 'any words', 'Conflict'],
   ['RingHasZones', 'any words', 'RingHasZones'],
   ['Error', 'the secret does not match', 'Error'],
-  // As release 0.6.0 sends it.
-  ['Error', 'the settings differ: w is 2 on A, but 3 on E', 'Conflict'],
 ])('a rejection for %s (%s) arrives as %s', (sent, message, name) => {
   const receive = () => throwIfRejection(encodeRejection({ name: sent, message }));
   expect(receive).toThrow(expect.objectContaining({ name, message }));

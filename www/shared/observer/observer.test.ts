@@ -51,7 +51,7 @@ async function observed({
     log: vi.fn(),
   });
   const [onLink, onRefusal] = [vi.fn(), vi.fn()];
-  const observer = new Observer({ secret, onLink, onRefusal, connect: vi.fn() });
+  const observer = new Observer({ secret, Peer, onLink, onRefusal, connect: vi.fn() });
   const accepted: Link | null = host.links.add(wireTo(observer.links, () => dialled));
   const wire = wireTo(host.links, () => accepted);
   const dialled: Link | null = observer.links.add(wire, { address: 'memory', name: 'A' });

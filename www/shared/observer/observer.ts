@@ -3,11 +3,14 @@
 import type { Timers } from '../host/clock.ts';
 import { observerHello, readWelcome } from '../links/envelope.ts';
 import { type Connect, Links, NO_NODE } from '../links/links.ts';
+import type { PeerClass } from '../peer.ts';
 import { Calls } from './calls.ts';
 import type { Commands, Report } from './protocol.ts';
 
 export interface ObserverOptions {
   secret: string;
+  /** The wasm module's class, which computes the proofs of the secret. */
+  Peer: Pick<PeerClass, 'dialHandshake'>;
   connect: Connect;
   /** There is a new link to this node. */
   onLink(node: number): void;
@@ -37,12 +40,13 @@ export class Observer {
   readonly id = crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
   readonly #calls = new Calls();
 
-  constructor({ secret, connect, onLink, onRefusal }: ObserverOptions) {
+  constructor({ secret, Peer, connect, onLink, onRefusal }: ObserverOptions) {
     this.links = new Links(
       {
         ...NO_NODE,
         isReady: () => true,
-        hello: () => observerHello(this.id, secret),
+        hello: () => observerHello(this.id),
+        dialHandshake: (hello, dialled) => Peer.dialHandshake(secret, hello, dialled),
         greet: readWelcome,
         envelope: (bytes) => this.#calls.onResult(bytes),
         linked: onLink,

@@ -26,7 +26,12 @@ function ringWith(linked: number[]) {
       partitionSerial: 0,
     } as never;
   });
-  const ring = new StressRing({ secret: '', address: 'ws://first', connect: vi.fn() });
+  const ring = new StressRing({
+    secret: '',
+    Peer: { dialHandshake: vi.fn() },
+    address: 'ws://first',
+    connect: vi.fn(),
+  });
   vi.spyOn(ring.links, 'nodes').mockImplementation(() => linked);
   const want = vi.spyOn(ring.links, 'want');
   const connect = () => Promise.all([ring.connect(1_000), vi.runAllTimersAsync()]);

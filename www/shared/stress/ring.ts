@@ -1,16 +1,14 @@
 /** The ring under test, reached through the observer protocol over any transport. */
 
 import type { ReportedView } from '../generated/api.ts';
-import type { Connect, Links } from '../links/links.ts';
+import type { Links } from '../links/links.ts';
 import { NoResponse } from '../observer/calls.ts';
-import { addressesBeside, Observer } from '../observer/observer.ts';
+import { addressesBeside, Observer, type ObserverOptions } from '../observer/observer.ts';
 import type { ClientRequest, ClientResponse, Report } from '../observer/protocol.ts';
 import { RingFaults } from '../observer/ring-faults.ts';
 import { sleep } from './sleep.ts';
 
-export interface RingOptions {
-  secret: string;
-  connect: Connect;
+export interface RingOptions extends Pick<ObserverOptions, 'secret' | 'Peer' | 'connect'> {
   /** The socket of one node. Its view gives the addresses of the others. */
   address?: string;
 }
@@ -46,11 +44,11 @@ export class StressRing {
   readonly #address: string | undefined;
   #refusal = '';
 
-  constructor({ secret, connect, address }: RingOptions) {
+  constructor({ address, ...options }: RingOptions) {
     const onRefusal = (_: string, reason: string): void => {
       this.#refusal = reason;
     };
-    this.#observer = new Observer({ secret, connect, onLink() {}, onRefusal });
+    this.#observer = new Observer({ ...options, onLink() {}, onRefusal });
     this.#address = address;
     this.#dial();
   }

@@ -357,7 +357,12 @@ test.each([
   ['wrong secret', 'wrong secret', 100],
 ])('a ring that refuses with %j is reported as: %s', async (refusal, error, ms) => {
   const time = virtualTime();
-  const ring = new StressRing({ secret: '', address: 'ws://a', connect: vi.fn() });
+  const ring = new StressRing({
+    secret: '',
+    Peer: { dialHandshake: vi.fn() },
+    address: 'ws://a',
+    connect: vi.fn(),
+  });
   if (refusal) ring.links.turnedAway({ address: 'ws://a', name: '' }, refusal);
   await expect(time.finish(ring.connect(1_000))).rejects.toThrow(error);
   const response = await ring.request({ id: 1, name: 'A', report: null }, { op: 'get', key: 'k' });

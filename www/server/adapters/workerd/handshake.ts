@@ -1,90 +1,94 @@
-/** Authenticates the sockets of tabs and external nodes, without starting the node. */
+/** Lets tabs and external nodes prove that they know the secret, without starting the node. */
 
 import { guarded } from '../../../shared/guard.ts';
-import { checkObserverHello, isObserverHello } from '../../../shared/links/envelope.ts';
-import { CLOSE, PACKET_BYTES_MAX } from '../../../shared/links/link.ts';
+import { advance } from '../../../shared/links/greeting.ts';
+import { CLOSE, GREETING_MS, PACKET_BYTES_MAX } from '../../../shared/links/link.ts';
 import { encodeRejection } from '../../../shared/links/rejection.ts';
-import type { Peer } from '../../../shared/peer.ts';
+import type { Handshake, PeerClass } from '../../../shared/peer.ts';
 import { isTrap } from '../../../shared/trap.ts';
-import { type Env, secret } from './env.ts';
 import { ownModule } from './peer-module.ts';
 import type { Socket } from './sockets.ts';
 
-const HELLO_MS = 5_000;
 /** A further socket replaces the oldest, so that silent sockets cannot lock clients out. */
 const PENDING_MAX = 128;
 
-export class Handshakes {
-  readonly #env: Env;
-  /** The sockets that have sent nothing yet, with their timers. */
-  readonly #pending = new Map<Socket, ReturnType<typeof setTimeout>>();
-  readonly #onRefused: () => void;
-  /** A node without a journal that never runs. It only checks hellos. */
-  #checker: Peer | null = null;
+interface Pending {
+  timer: ReturnType<typeof setTimeout>;
+  /** Present once a message has arrived. */
+  handshake?: Handshake;
+}
 
-  constructor(env: Env, onRefused: () => void) {
-    this.#env = env;
-    this.#onRefused = onRefused;
+export interface HandshakeOptions {
+  secret: string;
+  /** The node's name. */
+  name: string;
+  /** Takes over the socket and its handshake, in which the node's hello is due. */
+  onProved(socket: Socket, handshake: Handshake): void;
+  onRefused(): void;
+}
+
+export class Handshakes {
+  readonly #options: HandshakeOptions;
+  readonly #pending = new Map<Socket, Pending>();
+  /** It outlasts the node's own instance, so that a handshake survives when the node falls asleep. */
+  #module: PeerClass | null = null;
+
+  constructor(options: HandshakeOptions) {
+    this.#options = options;
   }
 
-  /** Calls `onHello` when the first message arrives, and leaves that message in the socket. */
-  expect(socket: Socket, onHello: (hello: Uint8Array | string) => void): void {
+  add(socket: Socket): void {
     const [oldest] = this.#pending.size < PENDING_MAX ? [] : this.#pending.keys();
     if (oldest) this.#refuse(oldest, CLOSE.later, 'try again later');
     const expire = () => this.#refuse(socket, CLOSE.noGreeting, 'no handshake received');
-    this.#pending.set(socket, setTimeout(expire, HELLO_MS));
-    socket.peek(
-      guarded(socket.wire, (hello: Uint8Array | string | null) => {
-        if (this.#forget(socket) && hello !== null) onHello(hello);
-      }),
+    this.#pending.set(socket, { timer: setTimeout(expire, GREETING_MS) });
+    socket.listen(
+      guarded(socket.wire, (message: Uint8Array | string | null) => this.#receive(socket, message)),
     );
   }
 
-  /** Returns whether the hello has the ring's secret. If not, rejects it as a running node does. */
-  authenticate(socket: Socket, hello: Uint8Array | string): boolean {
-    if (typeof hello === 'string') {
+  #receive(socket: Socket, message: Uint8Array | string | null): void {
+    const pending = this.#pending.get(socket);
+    if (!pending) return;
+    if (message === null) this.#take(socket)?.free();
+    else if (typeof message === 'string') {
       this.#refuse(socket, CLOSE.notBytes, 'expected a binary message');
-    } else if (hello.length > PACKET_BYTES_MAX) {
+    } else if (message.length > PACKET_BYTES_MAX) {
       this.#refuse(socket, CLOSE.tooLong, 'the packet is too long');
-    } else {
-      const error = this.#rejectionOf(hello);
-      if (error === null) return true;
-      socket.wire.send(encodeRejection(error));
-      this.#refuse(socket, CLOSE.refused, error.message);
+    } else if (this.#isProved(socket, pending, message)) {
+      const handshake = this.#take(socket);
+      if (handshake) this.#options.onProved(socket, handshake);
     }
-    return false;
   }
 
-  #rejectionOf(hello: Uint8Array): Error | null {
-    const options = { ring: this.#env.RING, secret: secret(this.#env), name: 'checker' };
+  #isProved(socket: Socket, pending: Pending, message: Uint8Array): boolean {
+    const { secret, name } = this.#options;
     try {
-      if (isObserverHello(hello)) checkObserverHello(hello, options.secret);
-      else {
-        this.#checker ??= new (ownModule())(JSON.stringify(options), new Uint8Array());
-        this.#checker.greet(hello);
-      }
-      return null;
+      this.#module ??= ownModule();
+      pending.handshake ??= this.#module.listenHandshake(secret, name);
+      return advance(pending.handshake, socket.wire, message) !== undefined;
     } catch (error) {
       if (isTrap(error)) {
-        this.#checker = null;
+        this.#module = null;
         throw error;
       }
-      // `greet` checks the name and the settings after the secret. Only the real node can judge
-      // them, because its settings may come from its journal.
-      const { name } = error as Error;
-      return name === 'Oneself' || name === 'OtherSettings' ? null : (error as Error);
+      socket.wire.send(encodeRejection(error as Error));
+      this.#refuse(socket, CLOSE.refused, (error as Error).message);
+      return false;
     }
   }
 
   #refuse(socket: Socket, code: number, reason: string): void {
-    this.#forget(socket);
-    this.#onRefused();
+    this.#take(socket)?.free();
+    this.#options.onRefused();
     socket.wire.close(code, reason);
   }
 
-  /** Returns whether the socket was pending. */
-  #forget(socket: Socket): boolean {
-    clearTimeout(this.#pending.get(socket) ?? null);
-    return this.#pending.delete(socket);
+  /** Removes a pending socket, and returns its handshake. */
+  #take(socket: Socket): Handshake | undefined {
+    const pending = this.#pending.get(socket);
+    this.#pending.delete(socket);
+    clearTimeout(pending?.timer ?? null);
+    return pending?.handshake;
   }
 }

@@ -10,7 +10,7 @@ import { PeerHost } from '../../../shared/host/peerhost.ts';
 import { CLOSE } from '../../../shared/links/link.ts';
 import { encodeRejection } from '../../../shared/links/rejection.ts';
 import type { FaultState } from '../../../shared/observer/faults.ts';
-import type { PeerOptions } from '../../../shared/peer.ts';
+import type { Handshake, PeerOptions } from '../../../shared/peer.ts';
 import { logIgnoredSetting, settingsIn } from '../../../shared/ring-settings.ts';
 import { isTrap } from '../../../shared/trap.ts';
 import { zonesOfNodes } from '../../../shared/zones.ts';
@@ -95,8 +95,13 @@ export class NodeObject extends DurableObject<Env> {
       hasClients: () => this.#hasClients(),
       stop: () => this.#stop(),
     });
-    this.#handshakes = new Handshakes(env, () => {
-      if (this.#host) this.#host.links.counters.sockets_refused += 1;
+    this.#handshakes = new Handshakes({
+      secret: secret(env),
+      name: this.#name ?? '',
+      onProved: (socket, handshake) => this.#onProved(socket, handshake),
+      onRefused: () => {
+        if (this.#host) this.#host.links.counters.sockets_refused += 1;
+      },
     });
   }
 
@@ -199,7 +204,7 @@ export class NodeObject extends DurableObject<Env> {
     const { 0: theirs, 1: ours } = new WebSocketPair();
     const socket = new Socket(ours);
     if (host) socket.attach(host.links);
-    else this.#handshakes.expect(socket, (hello) => this.#onHello(socket, hello));
+    else this.#handshakes.add(socket);
     return new Response(null, { status: 101, webSocket: theirs });
   }
 
@@ -209,13 +214,14 @@ export class NodeObject extends DurableObject<Env> {
     return this.#started();
   }
 
-  /** A running node checks the hello itself. A sleeping one starts only for the right secret. */
-  #onHello(socket: Socket, hello: Uint8Array | string): void {
-    if (this.#host) this.#admit(socket, this.#host);
-    else if (this.#handshakes.authenticate(socket, hello)) {
+  /** A sleeping node starts only for a caller that has proved the secret. */
+  #onProved(socket: Socket, handshake: Handshake): void {
+    if (this.#host) this.#admit(socket, handshake, this.#host);
+    else {
       this.#startForClient().then(
-        (host) => this.#admit(socket, host),
+        (host) => this.#admit(socket, handshake, host),
         (error: Error) => {
+          handshake.free();
           socket.wire.send(encodeRejection(error));
           socket.wire.close(CLOSE.later, 'the node failed to start');
         },
@@ -223,10 +229,9 @@ export class NodeObject extends DurableObject<Env> {
     }
   }
 
-  #admit(socket: Socket, host: PeerHost): void {
-    const link = socket.attach(host.links);
-    const isGreeted = link !== null && (link.claim ?? link.observer) !== null;
-    if (!isGreeted) return;
+  #admit(socket: Socket, handshake: Handshake, host: PeerHost): void {
+    socket.attachProved(host.links, handshake);
+    if (!socket.isOpen) return;
     this.#clients = [...this.#clients.filter(({ isOpen }) => isOpen), socket];
     this.#schedule.renew();
   }

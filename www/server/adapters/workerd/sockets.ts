@@ -4,21 +4,19 @@ import { guarded } from '../../../shared/guard.ts';
 import type { Target } from '../../../shared/links/dialler.ts';
 import { CLOSE, type Link, type Wire } from '../../../shared/links/link.ts';
 import type { Connect, Links } from '../../../shared/links/links.ts';
+import type { Handshake } from '../../../shared/peer.ts';
 import { type Env, nodes, objectOf, SIBLING } from './env.ts';
 
-/** A client sends two messages before the node replies. Further ones are dropped. */
-const BUFFERED_MAX = 16;
 /** A sibling accepts a socket only after it has read its journal. */
 const DIAL_MS = 10_000;
 
 type Message = Uint8Array | string;
 
-/** An open socket. It buffers its messages until it is attached to the links of a node. */
+/** An open socket. Its messages go to a listener until it is attached to the links of a node. */
 export class Socket {
   readonly wire: Wire;
   readonly #socket: WebSocket;
-  readonly #buffered: Message[] = [];
-  #onFirst: ((message: Message | null) => void) | null = null;
+  #listener: ((message: Message | null) => void) | null = null;
   #attached: { links: Links; link: Link } | null = null;
 
   constructor(socket: WebSocket) {
@@ -40,40 +38,37 @@ export class Socket {
     return this.#socket.readyState === WebSocket.READY_STATE_OPEN;
   }
 
-  /** Calls `listener` once: with the first message, or with null if the socket closes before. */
-  peek(listener: (message: Message | null) => void): void {
-    this.#onFirst = listener;
+  /** Calls `listener` with each message, and with null when the socket closes. */
+  listen(listener: (message: Message | null) => void): void {
+    this.#listener = listener;
   }
 
-  /** Passes the buffered and all further messages to `links`. `target` is what was dialled. */
-  attach(links: Links, target?: Target): Link | null {
-    const link = links.add(this.wire, target);
-    if (!link) return null;
+  /** Passes all further messages to `links`. `target` is what was dialled. */
+  attach(links: Links, target?: Target): void {
+    this.#connect(links, links.add(this.wire, target));
+  }
+
+  /** Like `attach`, for a caller that has proved itself in this handshake. */
+  attachProved(links: Links, handshake: Handshake): void {
+    this.#connect(links, links.addProved(this.wire, handshake));
+  }
+
+  #connect(links: Links, link: Link | null): void {
+    if (!link) return;
     this.#attached = { links, link };
-    for (const message of this.#buffered.splice(0)) this.#receive(message);
     if (!this.isOpen) links.closed(link);
-    return link;
   }
 
   #receive(message: Message): void {
     if (this.#attached) {
       const { links, link } = this.#attached;
       guarded(this.wire, () => links.message(link, message))();
-    } else if (this.isOpen && this.#buffered.length < BUFFERED_MAX) {
-      this.#buffered.push(message);
-      this.#notify(message);
-    }
+    } else this.#listener?.(message);
   }
 
   #onClosed(code?: number): void {
-    this.#notify(null);
+    this.#listener?.(null);
     this.#attached?.links.closed(this.#attached.link, code);
-  }
-
-  #notify(message: Message | null): void {
-    const listener = this.#onFirst;
-    this.#onFirst = null;
-    listener?.(message);
   }
 }
 

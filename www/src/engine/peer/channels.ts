@@ -8,7 +8,7 @@
  *   offer    ──▶ the other one      an offer. The other then opens it too, and sends its hello.
  *
  * An announcement names its sender's inbox, a channel for the responses. On the common channel,
- * those would cost n³ deliveries. Tabs of earlier releases name no inbox, and ignore that field.
+ * those would cost n³ deliveries.
  *
  * The workers of one tab need no offers, because their page tells each one the ids of those that
  * began before it. It opens a channel for each of them, and invites them all in one message. On
@@ -45,11 +45,10 @@ interface Meeting {
 
 const ANNOUNCE = 0;
 const OFFER = 1;
-/** Ids of workers follow the fields of these two. Earlier releases ignore such longer messages. */
+/** Ids of workers follow the fields of these two. */
 const INVITE = 2;
 const TERMINATED = 3;
 const EVERYBODY = 0;
-const NO_INBOX = 0;
 /** Type, role, sender, receiver, and the number of an offered channel or of the sender's inbox. */
 const FIELDS = 5;
 /** A channel has no close event, so an empty message stands for one. */
@@ -161,10 +160,6 @@ export class Channels {
   }
 
   #respond(inbox: number, message: Uint8Array): void {
-    if (inbox === NO_INBOX) {
-      this.#common.post(message);
-      return;
-    }
     // If it stayed open, it would also receive what others send there.
     const channel = this.#open(inboxTopic(inbox), () => undefined);
     channel.post(message);

@@ -1,5 +1,6 @@
 /** Polls the nodes of a ring as an observer, and keeps the latest report of each. */
 
+import { Peer } from '../../../pkg/dynamo_peer.js';
 import type { Timers } from '../../../shared/host/clock';
 import type { Target } from '../../../shared/links/dialler';
 import { addressesBeside, Observer } from '../../../shared/observer/observer';
@@ -109,6 +110,7 @@ export class Reports {
     this.#options = options;
     this.#observer = new Observer({
       secret: link.secret,
+      Peer,
       connect: dial,
       onLink: (node) => {
         this.refusals.clear();

@@ -48,7 +48,7 @@ const openWithin =
     };
     try {
       // The socket cannot be freed from within its own callback.
-      socket = Socket.open(target.address, new Uint8Array(), () => queueMicrotask(poll));
+      socket = Socket.open(target.address, () => queueMicrotask(poll));
     } catch (error) {
       links.turnedAway(target, error instanceof Error ? error.message : String(error));
       queueMicrotask(giveUp);

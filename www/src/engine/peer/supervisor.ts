@@ -3,7 +3,6 @@
  * supervisor answers observers in the node's name.
  */
 
-import { checkObserverHello } from '../../../shared/links/envelope';
 import { Links, NO_NODE } from '../../../shared/links/links';
 import { Agent } from '../../../shared/observer/agent';
 import { type FaultState, Faults } from '../../../shared/observer/faults';
@@ -177,13 +176,12 @@ export class Supervisor {
       {
         ...NO_NODE,
         node: () => id,
-        greetObserver: (hello) => checkObserverHello(hello, link.secret),
         envelope: (bytes, from) => agent.receive(bytes, from),
       },
       () => undefined,
     );
     const agent: Agent = new Agent(
-      { name, secret: link.secret, runtime: 'worker', allowsFaults: false },
+      { name, runtime: 'worker', allowsFaults: false },
       {
         links,
         faults,

@@ -107,7 +107,7 @@ export async function startNode(options: NodeOptions, scope: WorkerScope): Promi
     },
     packets: Peer,
     connect: isClass ? dialWithin(CLASS_SILENCE_MS) : dial,
-    targets: [via, seedAddress].flatMap((address) => (address ? { name: address, address } : [])),
+    targets: [via, seedAddress].flatMap((address) => (address ? { name: '', address } : [])),
     // The page does the killing and erasing, once it has heard of the fault.
     faultTarget: { kill: () => undefined, erase: () => undefined, store: reportFaults },
     onLinked: reportLinks,

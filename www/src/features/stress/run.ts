@@ -1,5 +1,6 @@
 /** One run of the stress test on five workers of its own, which store nothing in the browser. */
 
+import { Peer } from '../../../pkg/dynamo_peer.js';
 import type { KeyReport } from '../../../shared/generated/api';
 import { StressRing } from '../../../shared/stress/ring';
 import { StressTest } from '../../../shared/stress/stress-test';
@@ -83,7 +84,7 @@ export class Run {
     const nodes = NODES.map((name) => {
       return new Supervisor({ ...options, name, isTransient: true }, events);
     });
-    const ring = new StressRing({ secret: link.secret, connect() {} });
+    const ring = new StressRing({ Peer, secret: link.secret, connect() {} });
     const channels = new Channels(link, 'observer', ring.links);
     this.#cleanups.push(
       ...nodes.map((node) => () => node.stop()),
