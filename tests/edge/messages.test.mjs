@@ -66,8 +66,8 @@ const roomMessage = fc.oneof(
 const badHello = damaged(VALID.hello).map((hello) => JSON.stringify({ hello }));
 
 /** The greeting and the first packets of a node that asks `via` to let it join. */
-function opening(name, via) {
-  const options = (one) => JSON.stringify({ ring: RING, secret: SECRET, name: one, found: false });
+function opening(name, via, config) {
+  const options = (one) => JSON.stringify({ ring: RING, secret: SECRET, name: one, config });
   const [peer, other] = [name, via].map((one) => new Peer(options(one), new Uint8Array()));
   peer.join(peer.greet(other.hello()));
   const packets = [];
@@ -169,7 +169,10 @@ for (const [runtime, start] of Object.entries({ Node: node, workerd })) {
       assert.equal((await client.put('before', 'kept')).status, 204);
       // Fewer sockets than a node accepts from one address at once.
       const check = (sequence) => send(urls.node, `/rings/${RING}/socket`, ...sequence);
-      await fc.assert(fc.asyncProperty(packetSequences(opening('X', 'A')), check), RUNS);
+      await fc.assert(
+        fc.asyncProperty(packetSequences(opening('X', 'A', { n: 1, r: 1, w: 1 })), check),
+        RUNS,
+      );
       assert.equal((await client.get('before')).text, 'kept');
     });
   });

@@ -1,9 +1,6 @@
-// How the workers and pages of one browser find each other, also those of an earlier release.
+// How the workers and pages of one browser find each other.
 
-import { execFileSync } from 'node:child_process';
-import { mkdirSync, writeFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { inRoot, root } from '../../tools/lib/paths.mjs';
 import { CLOSE } from '../../www/shared/links/link';
 import { Channels } from '../../www/src/engine/peer/channels';
 import { RING } from './machines.mjs';
@@ -11,27 +8,15 @@ import { Network } from './network.mjs';
 import { Scheduler, Thread } from './scheduler.mjs';
 import { loadModule, replace } from './world.mjs';
 
-/** The last releases that have no inboxes, and no invitations. */
-const RELEASES = ['8a4de527', 'b383f9d9'];
-
 beforeAll(loadModule);
-
-async function releasedChannels(release) {
-  const args = ['show', `${release}:www/src/engine/peer/channels.ts`];
-  const source = execFileSync('git', args, { cwd: root, encoding: 'utf8' });
-  const path = inRoot(`target/released/channels-${release}.ts`);
-  mkdirSync(inRoot('target/released'), { recursive: true });
-  writeFileSync(path, source.replace('../../../pkg/', '../../www/pkg/'));
-  return (await import(path)).Channels;
-}
 
 /** Stands for the link layer. Its handshake tells each end the other's number. */
 class Party {
   links = new Set();
 
-  constructor(scheduler, number, role, Kind, atMs, neighbours) {
+  constructor(scheduler, number, role, atMs, neighbours) {
     Object.assign(this, { number, role, thread: new Thread(scheduler, role) });
-    this.thread.after(atMs, () => (this.channels = new Kind(RING, role, this, neighbours)));
+    this.thread.after(atMs, () => (this.channels = new Channels(RING, role, this, neighbours)));
   }
 
   get partners() {
@@ -90,7 +75,7 @@ test('a node costs each other node at most three deliveries to discover', () =>
     const [length, handshake] = [40, 2];
     let deliveries = 0;
     network.onDelivery = () => deliveries++;
-    const parties = Array.from({ length }, (_, i) => new Party(scheduler, i, 'node', Channels, i));
+    const parties = Array.from({ length }, (_, i) => new Party(scheduler, i, 'node', i));
     await scheduler.pass(5_000);
     expectOneLinkPerPair(parties);
     expect(deliveries / ((length * (length - 1)) / 2)).toBeLessThanOrEqual(3 + handshake);
@@ -98,32 +83,28 @@ test('a node costs each other node at most three deliveries to discover', () =>
     expect(parties[0].thread.endpoints.size).toBe(length + 1);
   }));
 
-test.each(RELEASES)(
-  'tabs of %s and of this release find each other, and again after a disconnection',
-  async (release) => {
-    const Released = await releasedChannels(release);
-    const roles = ['node', 'node', 'node', 'observer', 'supervisor'];
-    for (let seed = 0; seed < 20; seed++) {
-      await withBrowser(seed, async (scheduler) => {
-        const { rng } = scheduler;
-        const party = (number, role, Kind, neighbours) =>
-          new Party(scheduler, number, role, Kind, rng.below(20), neighbours);
-        // The workers of one tab become ready in any order, so some miss their invitations.
-        const ids = [7, 3, 9, 5].map((id) => id << 27);
-        const parties = [
-          ...ids.map((id, i) => party(i, 'node', Channels, { id, earlier: ids.slice(0, i) })),
-          ...[...roles, ...roles].map((role, i) => party(4 + i, role, i % 2 ? Released : Channels)),
-        ];
-        await scheduler.pass(200);
-        expectOneLinkPerPair(parties);
-        const chosen = parties[seed % parties.length];
-        chosen.thread.run(() => chosen.disconnect());
-        await scheduler.pass(2_000);
-        expectOneLinkPerPair(parties);
-      });
-    }
-  },
-);
+test('several tabs find each other, and again after a disconnection', async () => {
+  const roles = ['node', 'node', 'node', 'observer', 'supervisor'];
+  for (let seed = 0; seed < 20; seed++) {
+    await withBrowser(seed, async (scheduler) => {
+      const { rng } = scheduler;
+      const party = (number, role, neighbours) =>
+        new Party(scheduler, number, role, rng.below(20), neighbours);
+      // The workers of one tab become ready in any order, so some miss their invitations.
+      const ids = [7, 3, 9, 5].map((id) => id << 27);
+      const parties = [
+        ...ids.map((id, i) => party(i, 'node', { id, earlier: ids.slice(0, i) })),
+        ...[...roles, ...roles].map((role, i) => party(4 + i, role)),
+      ];
+      await scheduler.pass(200);
+      expectOneLinkPerPair(parties);
+      const chosen = parties[seed % parties.length];
+      chosen.thread.run(() => chosen.disconnect());
+      await scheduler.pass(2_000);
+      expectOneLinkPerPair(parties);
+    });
+  }
+});
 
 test('a worker that has missed only its invitation connects all the same', async () => {
   for (const ids of [
@@ -134,8 +115,7 @@ test('a worker that has missed only its invitation connects all the same', async
       let invitations = 0;
       network.carries = (_, __, { length }) => length !== 24 || invitations++ > 0;
       const parties = ids.map(
-        (id, i) =>
-          new Party(scheduler, i, 'node', Channels, 10 * i, { id, earlier: ids.slice(0, i) }),
+        (id, i) => new Party(scheduler, i, 'node', 10 * i, { id, earlier: ids.slice(0, i) }),
       );
       await scheduler.pass(200);
       expect(parties.map(({ partners }) => partners[0])).toEqual([1, 0]);
@@ -181,7 +161,7 @@ test('a link that both ends close at once is made again, unless they have replac
     [CLOSE.superseded, []],
   ]) {
     await withBrowser(0, async (scheduler) => {
-      const parties = [0, 1].map((i) => new Party(scheduler, i, 'node', Channels, 0));
+      const parties = [0, 1].map((i) => new Party(scheduler, i, 'node', 0));
       await scheduler.pass(100);
       for (const party of parties) party.thread.after(0, () => party.disconnect(code));
       await scheduler.pass(2_000);
@@ -192,9 +172,9 @@ test('a link that both ends close at once is made again, unless they have replac
 
 test('after a notice of its termination, only observers still hear a worker', () =>
   withBrowser(0, async (scheduler) => {
-    const worker = new Party(scheduler, 0, 'node', Channels, 0, { id: 5, earlier: [] });
+    const worker = new Party(scheduler, 0, 'node', 0, { id: 5, earlier: [] });
     const [node, observer, supervisor] = ['node', 'observer', 'supervisor'].map(
-      (role, i) => new Party(scheduler, i + 1, role, Channels, 0),
+      (role, i) => new Party(scheduler, i + 1, role, 0),
     );
     await scheduler.pass(100);
     supervisor.thread.after(0, () => supervisor.channels.announceTermination(5));
@@ -207,7 +187,7 @@ test('after a notice of its termination, only observers still hear a worker', ()
 
 test('a party that has closed keeps no channel and no timer', () =>
   withBrowser(0, async (scheduler) => {
-    const [one, other] = [0, 1].map((i) => new Party(scheduler, i, 'node', Channels, 0));
+    const [one, other] = [0, 1].map((i) => new Party(scheduler, i, 'node', 0));
     await scheduler.pass(100);
     one.thread.after(0, () => {
       one.channels.close();

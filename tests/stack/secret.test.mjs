@@ -1,4 +1,5 @@
-// No link between nodes and observers carries the ring's secret.
+// No link between nodes and observers carries the ring's secret, or leads to another member than
+// the one that was dialled.
 
 import { beforeAll, expect, onTestFinished, test } from 'vitest';
 import { RING } from './machines.mjs';
@@ -41,3 +42,16 @@ test.each([
     expect([Buffer.from(secret, 'hex'), secret, secret.toUpperCase()].filter(has)).toEqual([]);
   }
 });
+
+test('a program that forwards a stopped member’s port to another member gets no link', () =>
+  runCase(ring(3), async ({ world }) => {
+    const [a, b, c] = world.machines;
+    const { listeners } = world.network;
+    c.thread.end();
+    listeners.set(c.address, listeners.get(b.address));
+    await world.scheduler.pass(10_000);
+    const reason = 'expected the node C at this address, but found B';
+    expect(world.lines.join('\n')).toContain(`A: cannot connect to ${c.address}: ${reason}`);
+    expect(a.host.links.nodes()).toEqual([b.id]);
+    c.start();
+  }));
