@@ -69,11 +69,14 @@ async function cutOffWithout({ world, oracle }, members, zone) {
   const heard = new Set();
   const restore = await firewall(world, (one, other) => isGone(one) !== isGone(other));
   oracle.onReceived = (to, from) => heard.add(`${from} ${to}`);
-  for (const machine of survivors) {
-    const others = survivors.filter((one) => one !== machine);
-    machine.inspect(() => others.map(({ id }) => world.limits.peerOf(machine).linked(id)));
+  // A node may learn its relay only from the other's first greeting.
+  for (const ms of [500, 1_500]) {
+    for (const machine of survivors) {
+      const others = survivors.filter((one) => one !== machine);
+      machine.inspect(() => others.map(({ id }) => world.limits.peerOf(machine).linked(id)));
+    }
+    await world.scheduler.pass(ms);
   }
-  await world.scheduler.pass(2_000);
   oracle.onReceived = undefined;
   restore();
   const talk = (one, other) =>
