@@ -1,7 +1,7 @@
 // Opens the shop on real nodes for a benchmark, and reads its counts.
 
 import { inRoot } from '../../tools/lib/paths.mjs';
-import { folder, Program } from '../edge/support/programs.mjs';
+import { folder, linkIn, Program } from '../edge/support/programs.mjs';
 import { freePort } from '../edge/support/ring.mjs';
 
 const PATIENCE_MS = 180_000;
@@ -10,8 +10,8 @@ const PATIENCE_MS = 180_000;
 export async function startEdgeRing(t, flags) {
   const args = ['edge', '--port', `${await freePort()}`, '--data', folder(t), ...flags];
   const edge = new Program(t, process.execPath, [inRoot('tools/run.mjs'), ...args]);
-  const [link] = await edge.said(/http\S+\?live\S+/, 300_000);
-  return link;
+  await edge.said(/Stop it with/, 300_000);
+  return linkIn(edge.out);
 }
 
 export async function newPage(browser, options = {}) {

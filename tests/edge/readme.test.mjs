@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { inRoot } from '../../tools/lib/paths.mjs';
 import { observe } from './support/observer.mjs';
-import { folder, Program, until } from './support/programs.mjs';
+import { folder, linkIn, Program, until } from './support/programs.mjs';
 import { Client, freePort } from './support/ring.mjs';
 
 /** Returns the lines of a page's shell blocks, without comments. */
@@ -19,7 +19,7 @@ const recipe = commandsOf('docs/guides/live-ring.md');
 
 test('the README has no command that the tests do not run', () => {
   // tests/package/edge.mjs runs the package's.
-  const packaged = recipe[0].replace('npm run edge --', 'npx dynamo-playground edge');
+  const packaged = recipe[0].replace('npm run edge --', 'npx --no-install dynamo-playground edge');
   assert.deepEqual(others, ['npm test', 'wasm-pack test --headless --chrome', recipe[0], packaged]);
 });
 
@@ -67,7 +67,8 @@ test('the commands for real nodes and the stress test work to the letter', async
   }
 
   // As on the page, the commands for N go through the node of the link that `npm run edge` prints.
-  const { observer, node: gateway } = await observe(t, /&via=(\S+)/.exec(runtime.out)[1], known);
+  const [, via] = /&via=(\S+)/.exec(linkIn(runtime.out));
+  const { observer, node: gateway } = await observe(t, via, known);
   const { members } = JSON.parse((await client.ask('GET', '/members')).text);
   const { id } = members.find(({ name }) => name === 'N');
   const inject = (fault) => observer.call(id, 'fault', fault, { gateway });

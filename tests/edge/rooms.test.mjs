@@ -77,15 +77,20 @@ for (const [where, door] of Object.entries(DOORS)) {
   });
 }
 
-test('a room is opened by this machine’s own page, or with the deployment’s secret', async (t) => {
-  const { url } = await DOORS['in a local network'](t);
-  assert.equal((await openRoom(url, { origin: url })).status, 201);
-  assert.equal((await openRoom(url, { origin: null })).status, 201);
-  assert.equal((await openRoom(url, { origin: 'https://elsewhere.example' })).status, 403);
-  const page = await fetch(`${url}/`);
-  assert.equal(await page.text(), '<p>The page.</p>');
-  const edge = await DOORS['on workerd'](t);
-  assert.equal((await openRoom(edge.url)).status, 401);
+for (const [where, door] of Object.entries(DOORS)) {
+  test(`opening a room needs the secret, also on the server’s machine, ${where}`, async (t) => {
+    const { url, secret } = await door(t);
+    for (const origin of [url, null]) {
+      assert.equal((await openRoom(url, { origin })).status, 401);
+      assert.equal((await openRoom(url, { origin, secret })).status, 201);
+    }
+  });
+}
+
+test('a page of another site opens no room', async (t) => {
+  const { url, secret } = await DOORS['in a local network'](t);
+  assert.equal((await openRoom(url, { origin: 'https://elsewhere.example', secret })).status, 403);
+  assert.equal(await (await fetch(`${url}/`)).text(), '<p>The page.</p>');
 });
 
 test('behind a TLS proxy a room needs the secret, and participants can join it', async (t) => {
@@ -103,7 +108,7 @@ test('behind a TLS proxy a room needs the secret, and participants can join it',
 
 test('twelve devices are one ring through the room: lids shut, and nothing is lost', async (t) => {
   const { url } = await DOORS['in a local network'](t);
-  const { code, key, pass } = await openRoom(url);
+  const { code, key, pass } = await openRoom(url, { secret: SECRET });
   const wall = new Guest(t, url, code, { key });
   const seats = Array.from({ length: 11 }, () => new Guest(t, url, code));
   await wall.hears('here', (here) => here.length === seats.length);

@@ -1,7 +1,15 @@
 // No start-up or deployment step loses a ring's secret.
 
 import assert from 'node:assert/strict';
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { test } from 'node:test';
 import { inRoot } from '../../tools/lib/paths.mjs';
 import { Member, NO_GRACE, nodeProgram, ringOf } from './support/members.mjs';
@@ -58,6 +66,30 @@ for (const [runtime, launcher] of Object.entries(LAUNCHERS)) {
     await client.whole(members);
     assert.equal((await client.get('k')).text, 'milk');
     assert.equal(read(file), SECRET);
+  });
+
+  const skip = process.platform === 'win32' && 'Windows has no modes';
+  test(`${runtime}: new and old data is private, and a pipe gets no secret`, {
+    skip,
+  }, async (t) => {
+    const data = `${folder(t)}/data`;
+    const { args } = await launcher(data, await freePort());
+    const paths = () => readdirSync(data, { recursive: true }).map((name) => `${data}/${name}`);
+    const isOpen = (path) => (statSync(path).mode & 0o077) !== 0;
+    async function run() {
+      const command = ['-c', 'umask 022 && exec "$@"', 'sh', process.execPath, ...args];
+      const program = new Program(t, 'sh', command);
+      await program.said(/Try:/, 120_000);
+      await program.stop();
+      assert.ok(!program.out.includes(read(`${data}/secret`)), program.out);
+    }
+    await run();
+    assert.deepEqual([data, ...paths()].filter(isOpen), []);
+
+    writeFileSync(`${data}/notes.txt`, '');
+    for (const path of [data, ...paths()]) chmodSync(path, 0o755);
+    await run();
+    assert.deepEqual([data, ...paths()].filter(isOpen), [data, `${data}/notes.txt`]);
   });
 }
 

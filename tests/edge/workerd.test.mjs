@@ -7,7 +7,7 @@ import { bundleNode, bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs
 import { inRoot } from '../../tools/lib/paths.mjs';
 import { observe } from './support/observer.mjs';
 import { ring as command, storedKeys, tryRing } from './support/operator.mjs';
-import { folder, Program, until } from './support/programs.mjs';
+import { folder, linkIn, Program, until } from './support/programs.mjs';
 import { Client, freePort, SECRET } from './support/ring.mjs';
 import { underStress } from './support/stress.mjs';
 
@@ -123,7 +123,8 @@ test('the runtime is killed under load, and starts again with all it acknowledge
   };
   const first = await begin();
   const secret = readFileSync(`${data}/secret`, 'utf8').trim();
-  assert.match(first.out, new RegExp(`secret is ${secret}`));
+  assert.ok(!first.out.includes(secret), 'the secret was printed into a pipe');
+  assert.ok(linkIn(first.out).startsWith(`${url}/?live#ring=edge.${secret}&via=`));
   const clients = NODES.map((name) => new Client(`${url}/nodes/${name}/rings/edge`, secret));
   for (const client of clients) await client.whole(3);
   let second;

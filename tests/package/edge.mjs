@@ -8,9 +8,9 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { freePort } from '../../tools/lib/ports.mjs';
-import { until } from '../edge/support/programs.mjs';
+import { linkIn, until } from '../edge/support/programs.mjs';
 import { Client } from '../edge/support/ring.mjs';
-import { ENV, installed, run } from './support.mjs';
+import { COMMAND, ENV, installed, run } from './support.mjs';
 
 const RECIPE = ['--nodes', '8', '--zones', 'West,Central', '--data', '.dynamo/shop'];
 
@@ -18,7 +18,7 @@ const RECIPE = ['--nodes', '8', '--zones', 'West,Central', '--data', '.dynamo/sh
 export function edgeTests(packed) {
   test('edge says how to install miniflare, and then keeps a ring across a restart', async (t) => {
     const cwd = installed('edge', packed);
-    const args = ['dynamo-playground', 'edge', ...RECIPE, '--port', `${await freePort()}`];
+    const args = [...COMMAND, 'edge', ...RECIPE, '--port', `${await freePort()}`];
     const before = readdirSync(cwd);
     const { status, stdout, stderr } = run('npx', args, cwd, { ok: false });
     assert.deepEqual([status, stdout, readdirSync(cwd)], [1, '', before]);
@@ -39,7 +39,7 @@ export function edgeTests(packed) {
       );
       // The output ends only when workerd has ended too.
       const stop = () => npx.kill() && once(npx, 'close');
-      return { link: new URL(/http\S+/.exec(out)?.[0] ?? ''), stop };
+      return { link: new URL(linkIn(out)), stop };
     }
 
     const { link, stop } = await start();

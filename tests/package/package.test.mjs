@@ -13,7 +13,7 @@ import { gradescopeTests } from './gradescope.mjs';
 import { interfaceTests } from './interfaces/index.mjs';
 import { labTests } from './lab.mjs';
 import { progressTests } from './progress.mjs';
-import { ENV, installed, place, playsTheStory, run } from './support.mjs';
+import { COMMAND, ENV, installed, place, playsTheStory, run } from './support.mjs';
 
 const { version } = JSON.parse(readFileSync(inRoot('package.json'), 'utf8'));
 const PACKED = join(place, `dynamo-playground-${version}.tgz`);
@@ -24,7 +24,7 @@ test('the packed file plays, refuses, serves the page and is small', async (t) =
   playsTheStory(folder);
 
   const play = (input, ...args) =>
-    run('npx', ['dynamo-playground', 'run', ...args], folder, { input, ok: false });
+    run('npx', [...COMMAND, 'run', ...args], folder, { input, ok: false });
   const told = play('{ "version": 9 }', '-');
   assert.deepEqual([told.status, told.stdout], [2, '']);
   assert.equal(told.stderr, 'version: found 9, allowed 1\n');
@@ -35,7 +35,7 @@ test('the packed file plays, refuses, serves the page and is small', async (t) =
   );
   assert.equal(broken.status, 1);
   assert.match(broken.stderr, /^script\[0\]\.expect failed at 9 ms, .* 0 hints, expected 7/);
-  const stranger = run('npx', ['dynamo-playground', 'walk'], folder, { ok: false });
+  const stranger = run('npx', [...COMMAND, 'walk'], folder, { ok: false });
   assert.deepEqual([stranger.status, stranger.stdout], [2, '']);
   assert.match(stranger.stderr, /found walk, allowed serve, run, node/);
 

@@ -9,6 +9,8 @@ import { delimiter, dirname, join } from 'node:path';
 import { after } from 'node:test';
 import { inRoot, pkg } from '../../tools/lib/paths.mjs';
 
+/** The arguments of npx, as the manual has them. */
+export const COMMAND = ['--no-install', 'dynamo-playground'];
 export const place = mkdtempSync(join(tmpdir(), 'package-'));
 after(() => rmSync(place, { recursive: true, force: true }));
 
@@ -44,6 +46,6 @@ const STORY = inRoot('www/content/scenarios/story.json');
 const DIGEST = JSON.parse(readFileSync(inRoot('tests/fixtures/golden.json'), 'utf8')).story;
 
 export function playsTheStory(folder) {
-  const { stdout } = run('npx', ['dynamo-playground', 'run', STORY, '--json'], folder);
+  const { stdout } = run('npx', [...COMMAND, 'run', STORY, '--json'], folder);
   assert.equal(JSON.parse(stdout).digest, DIGEST);
 }

@@ -59,5 +59,6 @@ async function serve(port, built) {
 async function serveLan(port) {
   await ensurePage();
   const { serveLan: serve } = await import(pathToFileURL(await bundleLan()).href);
-  console.log((await serve(dist, port)).announcement);
+  const { announce } = await serve(dist, port);
+  announce();
 }

@@ -13,9 +13,9 @@ test.use({ viewport: LAPTOP, reducedMotion: 'reduce' });
 
 const button = (page: Page, name: string | RegExp) => new Playground(page).button(name);
 
-async function startClass(page: Page, lan: string): Promise<string> {
+async function startClass(page: Page, presenterLink: string): Promise<string> {
   await animations(page, 'skip');
-  await Playground.open(page, `${lan}?explore`);
+  await Playground.open(page, presenterLink.replace('#', '?explore#'));
   await button(page, 'Class').click();
   return `http://${await page.locator('.wayin .address').textContent()}`;
 }
@@ -49,9 +49,9 @@ async function downloaded(page: Page, name: string | RegExp): Promise<string> {
 test('a clicker puts each question to the phones, and the run answers it', async ({
   page,
   browser,
-  lan,
+  presenterLink,
 }) => {
-  const [teacher, link] = [new Teacher(page), await startClass(page, lan)];
+  const [teacher, link] = [new Teacher(page), await startClass(page, presenterLink)];
   const phones = [await join(browser, link), await join(browser, link)] as const;
   const notes = NOTES.slice(0, 8);
   await teacher.press();
@@ -78,9 +78,10 @@ test('a class of release 0.9.0 continues at its question, and so does a new tab'
   page,
   context,
   lan,
+  presenterLink,
 }) => {
   const sample = new URL('../../fixtures/demonstration-class.json', import.meta.url);
-  await startClass(page, lan);
+  await startClass(page, presenterLink);
   await page.keyboard.press('PageDown');
   await page.addInitScript(
     (question) => {
@@ -117,8 +118,9 @@ test('Page Up reopens no vote, and a class that has answered question 7 resumes 
   browser,
   context,
   lan,
+  presenterLink,
 }) => {
-  const [teacher, link] = [new Teacher(page), await startClass(page, lan)];
+  const [teacher, link] = [new Teacher(page), await startClass(page, presenterLink)];
   const phone = await join(browser, link);
   await page.keyboard.press('PageDown');
   await page.goto(`${lan}?demonstration&step=7`);
@@ -146,8 +148,9 @@ test('the next group gets a new class, and the counts of the first outlast its k
   browser,
   context,
   lan,
+  presenterLink,
 }) => {
-  const link = await startClass(page, lan);
+  const link = await startClass(page, presenterLink);
   const phone = await join(browser, link);
   await page.keyboard.press('PageDown');
   await button(page, 'Run the demonstration').click();
@@ -162,7 +165,7 @@ test('the next group gets a new class, and the counts of the first outlast its k
     tab.on('dialog', (dialog) =>
       !isResumed && dialog.message().includes('Resume it') ? dialog.dismiss() : dialog.accept(),
     );
-    expect((await startClass(tab, lan)) === link).toBe(isResumed);
+    expect((await startClass(tab, presenterLink)) === link).toBe(isResumed);
     await tab.close();
   }
   await expect(phone.getByRole('alert')).toContainText('The class has ended');

@@ -16,14 +16,17 @@ const LESSON = /dies at checkout/;
 const soon = { timeout: 60_000 };
 const PHONE = { viewport: { width: 390, height: 844 } };
 let url: string;
+/** The fragment of the presenter's link. */
+let secret: string;
 
-test.beforeAll(({ lan }) => {
+test.beforeAll(({ lan, presenterLink }) => {
   url = lan;
+  secret = new URL(presenterLink).hash;
 });
 
 async function openWall(page: Page): Promise<string> {
   await preferExplore(page);
-  await page.goto(url);
+  await page.goto(url + secret);
   await page.getByRole('button', { name: /^Course/ }).click();
   await animations(page, 'skip');
   await page.getByRole('button', { name: LESSON }).click();
@@ -65,6 +68,19 @@ async function agree(pages: Page[]): Promise<void> {
   await expect.poll(one, { timeout: 60_000 }).toBe(1);
 }
 
+test('the server’s link opens a class, and its secret is neither shown nor shared', async ({
+  page,
+}) => {
+  const link = await openWall(page);
+  await page.reload();
+  await expect(page.getByRole('toolbar', { name: 'Class' })).toBeAttached(soon);
+  const session = await page.context().newCDPSession(page);
+  const history = await session.send('Page.getNavigationHistory');
+  const addresses = history.entries.map((entry) => entry.url);
+  const stored = await page.evaluate(() => JSON.stringify([localStorage, window.history.state]));
+  expect([link, stored, ...addresses].join()).not.toContain(secret.replace('#secret=', ''));
+});
+
 const phones = { tag: '@emulated' };
 
 test(
@@ -74,7 +90,7 @@ test(
     const { before: [first] = [], after: [last] = [], ...own } = lessonNumber(5).guide[3] as Step;
     const [intro, question, outro] = [first, own, last].map((one) => plain(one?.say ?? '?'));
     await animations(page, 'skip');
-    await page.goto(`${url}?lesson=5&step=4`);
+    await page.goto(`${url}?lesson=5&step=4${secret}`);
     await page.getByRole('button', { name: 'Class', exact: true }).click();
     const link = `http://${await page.locator('.wayin .address').textContent()}`;
     const phone = await openPhone(browser, link);
@@ -118,7 +134,7 @@ test(
   'a closed tab resumes an open vote, and not the screens before it',
   phones,
   async ({ page, context, browser }) => {
-    await page.goto(`${url}?lesson=5&step=4&screen=2`);
+    await page.goto(`${url}?lesson=5&step=4&screen=2${secret}`);
     await expect(page.getByRole('button', { name: /Not sure/ })).toBeVisible(soon);
     await page.getByRole('button', { name: 'Class', exact: true }).click();
     const phone = await openPhone(
@@ -238,7 +254,7 @@ test(
   'a closed tab resumes its vote, and a phone gets a figure that had failed',
   phones,
   async ({ page, context, browser }) => {
-    await page.goto(`${url}?lesson=10&step=3`);
+    await page.goto(`${url}?lesson=10&step=3${secret}`);
     await page.getByRole('button', { name: 'Class', exact: true }).click();
     const link = `http://${await page.locator('.wayin .address').textContent()}`;
     const phone = await (await browser.newContext(PHONE)).newPage();
@@ -260,7 +276,7 @@ test(
 
 test('a phone follows a figure, and tries it', phones, async ({ page, browser }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
-  await page.goto(`${url}?lesson=6&step=1&screen=5`);
+  await page.goto(`${url}?lesson=6&step=1&screen=5${secret}`);
   const button = (on: Page, name: string) => on.getByRole('button', { name, exact: true });
   const finding = (on: Page) => on.locator('.step-figure[aria-busy=false] .finding');
   const first = (await finding(page).textContent()) ?? '';

@@ -20,23 +20,26 @@ interface Fixtures {
 }
 
 interface WorkerFixtures {
-  /** The address of the server that `--lan` starts. */
+  /** The link that the server of `--lan` prints, which contains its secret. */
+  presenterLink: string;
+  /** The address of that server. */
   lan: string;
 }
 
 export const test = base.extend<Fixtures, WorkerFixtures>({
-  lan: [
+  presenterLink: [
     // biome-ignore lint/correctness/noEmptyPattern: Playwright reads the dependencies from it
     async ({}, use) => {
       const { serveLan } = await import(pathToFileURL(await bundleLan()).href);
       const site = fileURLToPath(new URL('../../../dist', import.meta.url));
-      const { server } = await serveLan(site, 0, '127.0.0.1');
-      await use(`http://127.0.0.1:${server.address().port}/`);
+      const { server, link } = await serveLan(site, 0, '127.0.0.1');
+      await use(link);
       server.close();
       server.closeAllConnections();
     },
     { scope: 'worker' },
   ],
+  lan: [({ presenterLink }, use) => use(new URL('/', presenterLink).href), { scope: 'worker' }],
   phone: async ({ playwright, launchOptions }, use) => {
     const rules = [`--host-resolver-rules=MAP ${PLAIN_HOST} 127.0.0.1`, '--no-proxy-server'];
     const args = [...(launchOptions.args ?? []), ...rules];

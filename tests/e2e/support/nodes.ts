@@ -2,7 +2,7 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync } from 'node:fs';
+import { mkdtempSync, readFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -39,14 +39,14 @@ export class Machine {
     }
   }
 
-  /** Runs `npm run edge`. Returns the link that it prints, and a client for each of its nodes. */
+  /** Runs `npm run edge`. Returns its link, and a client for each of its nodes. */
   async edge(...flags: string[]) {
     this.#edgePort ??= await freePort();
     const port = this.#edgePort;
     const host = `127.0.0.1:${port}`;
     this.start('edge', '--port', String(port), '--data', `${this.folder}/edge`, ...flags);
     await expect.poll(() => this.out, { timeout: 2 * START_MS }).toContain('Stop it with');
-    const link = /http\S+\?live\S+/.exec(this.out)?.[0] ?? '';
+    const link = readFileSync(`${this.folder}/edge/link`, 'utf8').trim();
     const member = (name: string) => new Member(this, `${host}/nodes/${name}/rings/edge`);
     return { link, host, member };
   }

@@ -7,7 +7,7 @@ import { inRoot } from '../../../tools/lib/paths.mjs';
 import { Guest, openRoom, startLan } from './class.mjs';
 import { foundRing, Shoppers } from './class-ring.mjs';
 import { folder, sleep, until } from './programs.mjs';
-import { freePort } from './ring.mjs';
+import { freePort, SECRET } from './ring.mjs';
 
 const DEVICES = 40;
 const EVERY_MS = 2_000;
@@ -33,7 +33,7 @@ async function play(t, say) {
   const port = await freePort();
   const room = await startLan(t, { lan: await bundleLan(), site: folder(t), port });
   const url = `http://127.0.0.1:${port}`;
-  const { code, key, pass } = await openRoom(url);
+  const { code, key, pass } = await openRoom(url, { secret: SECRET });
   const wall = new Guest(t, url, code, { key });
   const seats = Array.from({ length: DEVICES - 1 }, () => new Guest(t, url, code));
   await wall.hears('here', (here) => here.length === seats.length);

@@ -25,7 +25,7 @@ export const DOORS = {
     const options = { lan: await bundleLan(), site: folder(t), port: await freePort() };
     const first = await startLan(t, options);
     const restart = () => first.kill().then(() => startLan(t, options));
-    return { url: `http://127.0.0.1:${options.port}`, restart };
+    return { url: `http://127.0.0.1:${options.port}`, secret: SECRET, restart };
   },
   'on workerd': async (t) => {
     const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', NODES: 'A' };

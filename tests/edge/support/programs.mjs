@@ -94,6 +94,16 @@ export class Program {
   }
 }
 
+/**
+ * Returns the link of a server whose output is not a terminal, and so names the link's file.
+ * @param {string} output
+ */
+export function linkIn(output) {
+  const [, file] = /the link in (.+)/.exec(output) ?? [];
+  if (!file) throw new Error(`no link is named in ${output}`);
+  return readFileSync(file, 'utf8').trim();
+}
+
 /** Waits until `isTrue` answers with something true, and gives that. */
 export async function until(isTrue, ms, what) {
   const deadline = performance.now() + ms;

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { type Caller, clientAddress, isLocal, isSameSite } from './access.ts';
+import { type Caller, checkPresenter, clientAddress, isSameSite } from './access.ts';
 
 const DIRECT = { secret: '' };
 const PUBLISHED = { secret: '', publicOrigin: 'https://class.example' };
@@ -14,28 +14,14 @@ const caller = (headers: Record<string, string | undefined>, address = '127.0.0.
   header: (name) => ({ ...BROWSER, ...headers })[name] ?? null,
 });
 
-test('only a page or a program that connects directly on this machine is local', () => {
-  expect(isLocal(caller({ connection: 'keep-alive' }), DIRECT)).toBe(true);
-  expect(isLocal(caller({ origin: undefined }), DIRECT)).toBe(true);
-  expect(isLocal(caller({}, '192.168.1.7'), DIRECT)).toBe(false);
-  expect(isLocal(caller({}), PUBLISHED)).toBe(false);
-});
-
-test.each([
-  { 'x-forwarded-for': '127.0.0.1' },
-  { 'x-forwarded-proto': 'https' },
-  { forwarded: 'for=192.0.2.7' },
-  { via: '1.1 proxy' },
-  { connection: 'close' },
-  // nginx 1.29.7 and later; the second forges the origin of the server's own page.
-  { origin: undefined, connection: undefined },
-  { connection: undefined },
-  { origin: undefined, connection: 'close' },
-  { origin: undefined, host: 'class.example' },
-  { origin: 'http://127.0.0.1:8080' },
-  { host: 'class.example', origin: 'http://class.example' },
-])('a request with %o is not local', (headers) => {
-  expect(isLocal(caller(headers), DIRECT)).toBe(false);
+test('a page on the server’s own machine needs the secret too', () => {
+  const secret = 'ab'.repeat(16);
+  const open = (headers: HeadersInit) => () =>
+    checkPresenter(new Request(`${BROWSER.origin}/rooms`, { headers }), caller({}), { secret });
+  const unauthorized = expect.objectContaining({ status: 401 });
+  expect(open({})).toThrow(unauthorized);
+  expect(open({ Authorization: `Bearer ${'cd'.repeat(16)}` })).toThrow(unauthorized);
+  expect(open({ Authorization: `Bearer ${secret}` })).not.toThrow();
 });
 
 test('a page behind a TLS proxy belongs to the server; a page of another site does not', () => {

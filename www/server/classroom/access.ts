@@ -1,7 +1,6 @@
 /** Decides who may use the rooms of a Node server, which may be behind a reverse proxy. */
 
 import { checkSecret, Refusal } from '../http/answer.ts';
-import { isAllowed, LOOPBACK } from '../http/origins.ts';
 
 /** The connection and headers of an HTTP request or a WebSocket upgrade. */
 export interface Caller {
@@ -10,36 +9,13 @@ export interface Caller {
 }
 
 export interface AccessOptions {
-  /** Lets a caller that is not local open a room. */
+  /** Lets a caller open a room. */
   secret: string;
   /** The origin at which a reverse proxy publishes this server. */
   publicOrigin?: string;
 }
 
-const PROXY_HEADERS = [
-  'forwarded',
-  'via',
-  'x-forwarded-for',
-  'x-forwarded-host',
-  'x-forwarded-proto',
-  'x-real-ip',
-  'cf-connecting-ip',
-];
-
 const isLoopback = (address: string): boolean => /^(::ffff:)?127\.|^::1$/.test(address);
-
-/**
- * Whether the caller is a page or a program on this machine that connects directly. A proxy can
- * hide itself completely, so nobody is local once the server is known to be behind one.
- */
-export function isLocal({ address, header }: Caller, { publicOrigin }: AccessOptions): boolean {
-  if (publicOrigin || !isLoopback(address)) return false;
-  if (PROXY_HEADERS.some((name) => header(name) !== null)) return false;
-  // nginx adds no header unless it is told to, but it replaces or drops the client's `keep-alive`.
-  if (header('connection')?.toLowerCase() !== 'keep-alive') return false;
-  const own = `http://${header('host')}`;
-  return (header('origin') ?? own) === own && isAllowed(own, LOOPBACK);
-}
 
 /** Whether the caller is a page of this server, over HTTP or HTTPS, or no page at all. */
 export function isSameSite({ header }: Caller, { publicOrigin }: AccessOptions): boolean {
@@ -53,14 +29,14 @@ export function isSameSite({ header }: Caller, { publicOrigin }: AccessOptions):
   return hosts.some((host) => host && [`http://${host}`, `https://${host}`].includes(origin));
 }
 
-/** Throws 403 for a page of another site, and 401 for a remote caller without the secret. */
+/** Throws 403 for a page of another site, and 401 for a caller without the secret. */
 export function checkPresenter(request: Request, caller: Caller, options: AccessOptions): void {
   if (!isSameSite(caller, options)) {
     const origin = caller.header('origin');
     const advice = `If a proxy publishes this server there, start it with --public-url ${origin}`;
     throw new Refusal(403, `The page at ${origin} does not belong to this server. ${advice}`);
   }
-  if (!isLocal(caller, options)) checkSecret(request, options.secret);
+  checkSecret(request, options.secret);
 }
 
 /** The address for rate limits. Only a proxy on this machine is trusted to name its client. */

@@ -21,6 +21,7 @@ import { redirectToClass } from '../classroom/short-link.ts';
 import { BadFlag } from './flags.ts';
 import { lanAddresses } from './lan-addresses.ts';
 import { readSecret } from './node-secret.ts';
+import { printableLink } from './secret-link.ts';
 
 const PORTS_TRIED = 20;
 /** In the working directory. No ring's folder can have this name. */
@@ -32,8 +33,10 @@ export interface Lan {
   port: number;
   /** Where other devices find the page: the likeliest first. */
   addresses: string[];
-  /** What to print in the terminal. */
-  announcement: string;
+  /** The presenter's link, which contains the secret. */
+  link: string;
+  /** Prints where the presenter and the participants find the page. */
+  announce(): void;
 }
 
 /** Serves the built page in `folder`, on the next free port if this one is in use. */
@@ -44,8 +47,8 @@ export async function serveLan(
   publicUrl?: string,
 ): Promise<Lan> {
   const publicOrigin = publicUrl === undefined ? undefined : originOf(publicUrl);
-  const givenSecret = readSecret(undefined);
-  const access = { secret: givenSecret ?? randomBytes(16).toString('hex'), publicOrigin };
+  const secret = readSecret(undefined) ?? randomBytes(16).toString('hex');
+  const access = { secret, publicOrigin };
   peer.initSync({ module: readModule('dynamo_peer') });
   const rooms = new Rooms(packetReader(peer));
   const site = classSite(folder);
@@ -71,11 +74,13 @@ export async function serveLan(
   await listen(server, host, port, publicOrigin ? 0 : PORTS_TRIED);
   const taken = (server.address() as AddressInfo).port;
   rooms.restore(roomFiles(CLASSES, taken));
-  const secret = givenSecret ? 'the value of DYNAMO_SECRET' : access.secret;
-  const announcement = publicOrigin
-    ? proxyAnnouncement(publicOrigin, taken, secret)
-    : lanAnnouncement(at(), taken, secret);
-  return { server, port: taken, addresses: at(), announcement };
+  const local = `http://127.0.0.1:${taken}`;
+  const link = `${publicOrigin ?? local}/#secret=${secret}`;
+  const announce = () => {
+    const shown = printableLink(link, join(CLASSES, `${taken}.link`));
+    console.log(announcement(shown, publicOrigin ? proxyAdvice(local) : lanAdvice(at())));
+  };
+  return { server, port: taken, addresses: at(), link, announce };
 }
 
 const callerOf = ({ headers }: Request, address: string): Caller => ({
@@ -132,18 +137,17 @@ function addressesOf(server: Server, host: string): string[] {
   return hosts.map((address) => `${address}:${port}`);
 }
 
-function lanAnnouncement(addresses: string[], port: number, secret: string): string {
-  const others = addresses.map((address) => `http://${address}/`).join('  or  ');
-  return `
-  The playground is at  http://127.0.0.1:${port}/  Open a lesson there and press Class.
-  ${others ? `Participants join at  ${others}` : 'Connect to a network so that others can join.'}
-  To present from another machine, enter this secret there: ${secret}
-  Anybody in your network can open the page. Stop it with Ctrl+C.
-`;
-}
-
-const proxyAnnouncement = (origin: string, port: number, secret: string): string => `
-  The playground is at  ${origin}/  once your proxy forwards to http://127.0.0.1:${port}/
-  Open a lesson there, press Class and enter this secret: ${secret}
+const announcement = (link: string, advice: string): string => `
+  The playground is at  ${link}
+  Open a lesson there and press Class. Keep that link private: it lets anybody open a class.
+  ${advice}
   Stop it with Ctrl+C.
 `;
+
+function lanAdvice(addresses: string[]): string {
+  if (addresses.length === 0) return 'Connect to a network so that others can join.';
+  const urls = addresses.map((address) => `http://${address}/`).join('  or  ');
+  return `Participants join at  ${urls}\n  Anybody in your network can open the page.`;
+}
+
+const proxyAdvice = (local: string): string => `Your proxy must forward to ${local}/`;

@@ -33,6 +33,8 @@ const FINISH_MS = 1_000;
 const CHECK_MS = 1_000;
 /** Where `npm start` and `dynamo-playground serve` serve the page by default. */
 const PAGE = 'http://127.0.0.1:5173';
+/** What a node writes in its folder. */
+const OWN_NAMES = /^(lock|journal(\.new|\.damaged)?|secret(\.\d+\.old)?)$/;
 
 export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void> {
   const { ring, name, zone, data, allowsFaults } = flags;
@@ -42,7 +44,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     drain_ms = DRAIN_MS,
     ...timers
   } = readTimers(process.env.DYNAMO_TIMERS);
-  const checkOwner = ownFolder(name, data);
+  const checkOwner = ownFolder(name, data, OWN_NAMES);
   const { secret, file, isStored } = nodeSecret(flags);
   const origins = [...LOOPBACK, ...flags.origins];
   const journal = new JournalFile(data, undefined, checkOwner, (cause) => {

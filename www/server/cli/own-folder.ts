@@ -2,12 +2,17 @@
 
 import { existsSync } from 'node:fs';
 import { lockFolder } from '../adapters/node/lock.ts';
+import { makePrivate } from '../adapters/node/private-files.ts';
 import { stopBecause } from './ending.ts';
 
-/** Locks the folder. Returns a function that ends the process if it has lost the lock. */
-export function ownFolder(host: string, folder: string): () => void {
+/**
+ * Locks the folder, and makes the entries that match `ownNames` private. Returns a function that
+ * ends the process if it has lost the lock.
+ */
+export function ownFolder(host: string, folder: string, ownNames: RegExp): () => void {
   const lock = lockFolder(folder);
   process.once('exit', lock.release);
+  makePrivate(folder, ownNames);
   if (!lock.isExclusive) {
     console.error(
       `${host}: this system cannot lock ${folder}. If another container or machine starts a node ` +

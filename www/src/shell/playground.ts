@@ -14,6 +14,7 @@ import { actionFor } from '../state/keys';
 import { isLayoutName, storedLayout } from '../state/layout';
 import { withoutPunctuation } from '../state/punctuation';
 import { takeLink } from '../state/ring-address';
+import { takeServerSecret } from '../state/server-secret';
 import { tabMemory } from '../state/tab-memory';
 import { notLoaded } from '../state/text';
 import { type Excerpt, type GuideExit, UiState } from '../state/ui-state';
@@ -191,7 +192,10 @@ export class DynamoPlayground extends LitElement {
     try {
       const address = withoutPunctuation(location.href);
       if (this.isWhole && address !== location.href) history.replaceState(null, '', address);
-      if (this.isWhole) link = takeLink();
+      if (this.isWhole) {
+        takeServerSecret();
+        link = takeLink();
+      }
     } catch (error) {
       trouble = error;
     }

@@ -80,6 +80,17 @@ export function tabLink(ring: string): string {
   }
 }
 
+/** Returns the links of all rings that this tab has opened. */
+export function tabLinks(): RingLink[] {
+  try {
+    return Object.keys(sessionStorage)
+      .filter((key) => key.startsWith(linkKey('')))
+      .flatMap((key) => readLink(sessionStorage[key]) ?? []);
+  } catch {
+    return [];
+  }
+}
+
 export function rememberTabLink(ring: string, fragment: string): void {
   try {
     sessionStorage.setItem(linkKey(ring), fragment);

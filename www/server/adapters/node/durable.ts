@@ -15,9 +15,9 @@ export function syncFolder(folder: string): void {
   }
 }
 
-/** Makes a folder and those above it that are missing. */
+/** Makes a folder and those above it that are missing, each private to its owner. */
 export function makeFolder(folder: string): void {
-  const first = mkdirSync(folder, { recursive: true });
+  const first = mkdirSync(folder, { recursive: true, mode: 0o700 });
   if (first === undefined) return;
   // Windows reports `first` with a \\?\ prefix, which no ancestor equals: stop at the root too.
   const existing = dirname(resolve(first));

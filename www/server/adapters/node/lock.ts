@@ -8,6 +8,7 @@ import { randomUUID } from 'node:crypto';
 import {
   closeSync,
   constants,
+  fchmodSync,
   fstatSync,
   ftruncateSync,
   openSync,
@@ -57,7 +58,7 @@ const systemLock: TryLock = (...range) => {
 export function lockFolder(folder: string, tryLock: TryLock = systemLock): FolderLock {
   makeFolder(folder);
   const path = join(folder, 'lock');
-  const file = openSync(path, constants.O_RDWR | constants.O_CREAT);
+  const file = openSync(path, constants.O_RDWR | constants.O_CREAT, 0o600);
   let isExclusive: boolean | undefined;
   try {
     // macOS locks only whole files, which a length of 0 requests.
@@ -73,6 +74,12 @@ export function lockFolder(folder: string, tryLock: TryLock = systemLock): Folde
     const where = holder?.host && holder.host !== hostname() ? ` on ${holder.host}` : '';
     const who = holder ? `the running process ${holder.pid}${where}` : 'a running process';
     throw new Mistake(`${folder}: locked by ${who}; stop it, or choose another folder with --data`);
+  }
+  try {
+    // A later change of mode would change the ctime, and so slow down `isHeld`.
+    fchmodSync(file, 0o600);
+  } catch {
+    // `makePrivate` warns of it.
   }
   const own = { pid: process.pid, started: statusOf(process.pid).started, host: hostname() };
   const text = JSON.stringify({ ...own, isExclusive, id: randomUUID() }).padEnd(FILE_BYTES);

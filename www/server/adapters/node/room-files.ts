@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { CLASS_MS_MAX } from '../../../shared/room-texts.ts';
 import type { RoomStore } from '../../classroom/record.ts';
 import { makeFolder, writeWhole } from './durable.ts';
+import { makePrivate } from './private-files.ts';
 
 /** A class's file, or the one that `writeWhole` leaves if it is interrupted. */
 const NAME = /^(\d+)-\d{6}\.json(\.\d+)?$/;
@@ -12,6 +13,7 @@ const NAME = /^(\d+)-\d{6}\.json(\.\d+)?$/;
 /** Servers that share the folder are told apart by their port. */
 export function roomFiles(folder: string, port: number): RoomStore {
   const pathOf = (code: string) => join(folder, `${port}-${code}.json`);
+  makePrivate(folder, NAME);
   let hasWarned = false;
   /** A lecture must go on even if its disk is full or read-only. */
   const attempt = <T>(work: () => T): T | undefined => {

@@ -123,7 +123,8 @@ const { npm, npx } = userShell();
 const isRingScript =
   process.env.npm_package_name === 'dynamo-playground' &&
   process.env.npm_lifecycle_event === 'ring';
-const PROGRAM = isRingScript ? `${npm} run ring --` : `${npx} dynamo-playground`;
+/** Without `--no-install`, npx would run whatever a stranger has published under this name. */
+const PROGRAM = isRingScript ? `${npm} run ring --` : `${npx} --no-install dynamo-playground`;
 const GROUP = isRingScript ? 'ring ' : '';
 
 function overview(): string {

@@ -37,7 +37,8 @@ export async function main(args: string[]): Promise<void> {
   const host = '127.0.0.1';
   if (lan || publicUrl !== undefined) {
     const { serveLan } = await import('../lan.ts');
-    console.log((await serveLan(folder, port, lan ? undefined : host, publicUrl)).announcement);
+    const { announce } = await serveLan(folder, port, lan ? undefined : host, publicUrl);
+    announce();
     return;
   }
   const server = createServer(serveSite(folder));

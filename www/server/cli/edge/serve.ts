@@ -7,6 +7,7 @@ import { endWith, stopBecause } from '../ending.ts';
 import { modesOf, storeMibOf } from '../flags.ts';
 import { ownFolder } from '../own-folder.ts';
 import { endWithParent } from '../parent.mjs';
+import { printableLink } from '../secret-link.ts';
 import { curlLine, userShell } from '../shell.mjs';
 import { checkSpace, checkZones, databaseCheck } from './guards.ts';
 import { chooseRing, type Flags } from './options.mjs';
@@ -17,6 +18,8 @@ const RING = 'edge';
 const HOST = `The ring ${RING}`;
 /** Pages of this machine. */
 const ORIGINS = 'http://127.0.0.1:*,http://localhost:*,http://[::1]:*';
+/** What this command and workerd write in the data folder. */
+const OWN_NAMES = /^(lock|secret|nodes|zones|settings|link|objects)$/;
 
 /** Each node is up within this time, or something is wrong. */
 const STARTED_MS = 60_000;
@@ -65,7 +68,8 @@ async function serve(flags: Flags, launcher: Launcher): Promise<void> {
   const limit: Variables = mib === undefined ? {} : { STORE_MIB: `${storeMibOf(mib)}` };
   const modes = modesOf(flags);
   const folder = `${data}/objects`;
-  const [checkOwner, checkDatabases] = [ownFolder(HOST, data), databaseCheck(HOST, folder)];
+  const checkOwner = ownFolder(HOST, data, OWN_NAMES);
+  const checkDatabases = databaseCheck(HOST, folder);
   const check = () => {
     checkOwner();
     checkDatabases();
@@ -77,6 +81,8 @@ async function serve(flags: Flags, launcher: Launcher): Promise<void> {
   const CONFIG = JSON.stringify({ ...(hasJournals && storedSettings(data)), ...modes });
   if (zones.length > 0) checkZones(nodes, zones);
   const { script, site } = await launcher.files();
+  // workerd inherits this for its databases. The page, which is built by now, is not private.
+  process.umask(0o077);
   await checkPort(port);
   // Journals cannot be opened again without these files.
   const store = (name: string, line: string) => writeWhole(`${data}/${name}`, `${line}\n`, 0o600);
@@ -152,11 +158,12 @@ function tell(
   const via = `${at(first).replace('http', 'ws')}/socket`;
   console.log(`\nThe ring ${RING} has ${nodes.length} nodes on workerd. Watch and kill them at`);
   const query = zones.length > 0 ? 'live=shop' : 'live';
-  console.log(`\n  ${address}/?${query}#ring=${RING}.${secret}&via=${via}\n`);
+  const link = `${address}/?${query}#ring=${RING}.${secret}&via=${via}`;
+  console.log(`\n  ${printableLink(link, `${data}/link`)}\n`);
   const inZone = (zone: string) =>
     `${zone} (${nodes.filter((_, at) => zones[at] === zone).join(', ')})`;
   if (zones.length > 0) console.log(`Its zones are ${[...new Set(zones)].map(inZone).join(', ')}.`);
-  console.log(`Its secret is ${secret}, stored in ${file}. ${userShell().invitation}`);
+  console.log(`Its secret is in ${file}. ${userShell().invitation}`);
   console.log(`  ${curl(first, '-X', 'PUT', '-d', 'hello')}`);
   console.log(`  ${curl(second)}`);
   console.log('Stop it with Ctrl+C. It keeps its data for the next start.');

@@ -1,7 +1,9 @@
-/** Opens a room, and stores its code and key in this browser. The server's secret is never stored. */
+/** Opens a room, and stores its code and key in this browser. A typed secret is never stored. */
 
 import { secretError } from '../../../shared/secret';
-import { store, storeShared } from './storage';
+import { classCodeOf } from '../../engine/link';
+import { tabLinks } from '../../state/rings';
+import { loadText, store, storeShared } from './storage';
 
 export interface Ticket {
   code: string;
@@ -16,9 +18,10 @@ export interface Ticket {
 /** In PowerShell, plain `npm` loses the flag. */
 const NPM = /Windows/.test(globalThis.navigator?.userAgent) ? 'npm.cmd' : 'npm';
 const NO_ROOMS =
-  'This site does not host classes. To hold one, run “npx dynamo-playground serve --lan” where ' +
+  'This site does not host classes. To hold one, run “npx --no-install dynamo-playground serve --lan” where ' +
   `the package is installed, or “${NPM} start -- --lan” in a clone. See “Holding a class” in the manual.`;
-const ASK = 'Enter the server’s secret (32 hex digits) to open a class.';
+const ASK =
+  'To open a class, follow the link that the server printed, or enter its secret (32 hex digits).';
 
 export class NeedsSecret extends Error {}
 
@@ -36,23 +39,37 @@ export function forgetClass(): void {
 }
 
 /** Opens a new class, or one that the server has lost. Asks for the secret if needed and `canAsk`. */
-export async function openRoom(
-  known: Ticket | null,
-  canAsk: boolean,
-  secret?: string,
-): Promise<Ticket> {
+export async function openRoom(known: Ticket | null, canAsk: boolean): Promise<Ticket> {
   const body = known && JSON.stringify({ code: known.code, key: known.key });
-  const headers: HeadersInit = secret ? { Authorization: `Bearer ${secret}` } : {};
-  const response = await fetch('/rooms', { method: 'POST', body, headers }).catch(() => null);
-  if (!response?.headers.get('Content-Type')?.includes('json')) throw new Error(NO_ROOMS);
-  const reply = (await response.json()) as Ticket & { error?: string };
-  if (response.status === 401) {
-    const typed = canAsk && askForSecret(secret !== undefined);
-    if (!typed) throw new NeedsSecret('The class was not opened: it needs the server’s secret.');
-    return openRoom(known, canAsk, typed);
+  const untried = linkedSecrets();
+  let secret = untried.shift();
+  let wasTyped = false;
+  for (;;) {
+    const headers: HeadersInit = secret ? { Authorization: `Bearer ${secret}` } : {};
+    const response = await fetch('/rooms', { method: 'POST', body, headers }).catch(() => null);
+    if (!response?.headers.get('Content-Type')?.includes('json')) throw new Error(NO_ROOMS);
+    const reply = (await response.json()) as Ticket & { error?: string };
+    if (response.ok) return reply;
+    if (response.status !== 401) throw new Error(`The class was not opened. ${reply.error}`);
+    secret = untried.shift();
+    if (!secret && canAsk) {
+      secret = askForSecret(wasTyped);
+      wasTyped = true;
+    }
+    if (!secret) throw new NeedsSecret('The class was not opened: it needs the server’s secret.');
   }
-  if (!response.ok) throw new Error(`The class was not opened. ${reply.error}`);
-  return reply;
+}
+
+/**
+ * Returns the secrets from this server's links that this tab has followed. An edge server's link
+ * leads to its ring, whose secret also opens classes. Another server's secret is never among them.
+ */
+function linkedSecrets(): string[] {
+  const ownServer = `${location.origin.replace(/^http/, 'ws')}/`;
+  const ofRings = tabLinks()
+    .filter((link) => link.via.startsWith(ownServer) && !classCodeOf(link))
+    .map(({ secret }) => secret);
+  return [...new Set([loadText('secret'), ...ofRings])].filter((secret) => !secretError(secret));
 }
 
 function askForSecret(wasWrong: boolean): string | undefined {

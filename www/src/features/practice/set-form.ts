@@ -66,7 +66,7 @@ export class SetForm implements Page {
         <button class="btn" @click=${print(true)}>Print the answer key</button></div>
       <p class="aside">On paper, this is set ${setCode(set)}. Students hand in the file that My
         progress saves. To mark a class, run
-        <code>npx dynamo-playground progress "FOLDER" --set "LINK" --out marks.csv</code>. Anyone who
+        <code>npx --no-install dynamo-playground progress "FOLDER" --set "LINK" --out marks.csv</code>. Anyone who
         knows the seed can print the answer key, so use a set for practice, not for a grade.</p>`;
   }
 }
