@@ -119,6 +119,11 @@ test('no page introduces a term of the glossary in italics, as if to define it a
   check(/(?<!\*)\*(\w[\w -]*?)s?\*(?!\*)/g, (term) => !terms.includes(term.toLowerCase()), prose);
 });
 
+test('the manual and wrangler.toml say that a deployment’s logs can hold keys', () => {
+  assert.match(read('docs/guides/security.md'), /logs can hold keys/);
+  assert.match(read('www/edge/wrangler.toml'), /logs can still hold keys/);
+});
+
 test('the README stays under 780 words', () => {
   const words = read('README.md').match(/\S+/g).length;
   assert.ok(words < 780, `${words} words`);
