@@ -201,6 +201,8 @@ describe.each([3, 5])('on %i nodes', (size) => {
       async ({ world, write, untilHealthy }) => {
         for (const prefix of 'ab') await write(500, prefix);
         await command(world, (commands) => commands.fault('C', 'lose-disk'));
+        // A fast link could refill C between two checks.
+        world.network.mbit = 0.5;
         await command(world, (commands) => commands.restart('C'));
         const answers = await untilHealthy();
         const estimate = answers.find((one) => !one.is_exact && named(one, 'C').lacks > 100);

@@ -151,7 +151,9 @@ test('a node that acknowledges a write before it stores it is reported', async (
   const { stress } = await run(world, { kinds: ['kill'] });
   const [{ nodes }] = stress.history.faults;
   const lost = stress.history.writes.filter((one) => fateOf(one, stress.found) === 'lost');
-  expect(new Set(lost.map(({ node }) => node))).toEqual(new Set(nodes));
+  // The final read may also miss the last writes, which no node has stored yet.
+  const earlier = lost.filter(({ startMs }) => startMs < 7_000);
+  expect(new Set(earlier.map(({ node }) => node))).toEqual(new Set(nodes));
 });
 
 test('a definite failure that takes effect is reported, and an indefinite one is not', async () => {
