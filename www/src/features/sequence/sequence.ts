@@ -130,7 +130,8 @@ class SequenceView implements View {
   template(): TemplateResult {
     if (isShop(this.#app.run)) return this.#inShop();
     const told = this.#app.run.snap?.answers?.sequence;
-    return html`<div class="view" ${ref(this.#box)}>
+    const isLoading = told === undefined || (told !== null && !this.#size.width);
+    return html`<div class="view" aria-busy=${isLoading} ${ref(this.#box)}>
       ${told && this.#size.width ? this.#drawing(told) : nothing}
       ${told === null ? this.#empty() : nothing}</div>`;
   }
