@@ -126,7 +126,9 @@ test('on a phone, each figure does what the text says, and fits its space', asyn
     await work(figure);
     await expect(page.locator('.app'), 'later figures have not started').toHaveCount(index + 1);
     for (const faults of [phoneFaults, scrollTraps]) {
-      expect.soft(await figure.locator('dynamo-playground').evaluate(faults), name).toEqual([]);
+      // When a caption grows, the ring is scaled down until the next frame has measured it.
+      const found = () => figure.locator('dynamo-playground').evaluate(faults);
+      await expect.configure({ soft: true }).poll(found, name).toEqual([]);
     }
   }
   expect(await heightOf(page)).toBe(height);
