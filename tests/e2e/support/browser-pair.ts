@@ -11,7 +11,7 @@ interface Host extends HTMLElement {
   playground: Face;
   /** `aimAt` sets these two. */
   isHit?: boolean;
-  onClick?(event: Event): void;
+  onMouse?(event: Event): void;
 }
 type Browser = Pick<WebKit, 'goto' | 'evaluate' | 'mouse'>;
 type Sizes = Record<string, Size & { lineHeight: number; siblings: number }>;
@@ -67,7 +67,8 @@ function differences(webkit: Sizes, chromium: Sizes, isSameState: boolean): stri
 
 /**
  * Runs in the browser. Returns the middle of an element that can be clicked. As in Playwright, the
- * next click is discarded if the element has moved or changed by then.
+ * next click is discarded if the element has moved or changed by then. So is its press, which would
+ * move the focus, and thereby close a menu.
  */
 function aimAt(host: Host, [selector = '', text = '']: string[]) {
   const isWanted = (one: EventTarget) =>
@@ -81,13 +82,18 @@ function aimAt(host: Host, [selector = '', text = '']: string[]) {
   const { left, top, width, height } = found.getBoundingClientRect();
   const [x, y] = [left + width / 2, top + height / 2];
   if (!found.contains(host.shadowRoot.elementFromPoint(x, y))) return null;
-  if (!host.onClick) addEventListener('click', (event) => host.onClick?.(event), true);
+  if (!host.onMouse) {
+    for (const type of ['pointerdown', 'mousedown', 'click'])
+      addEventListener(type, (event) => host.onMouse?.(event), true);
+  }
   host.isHit = false;
-  host.onClick = (event) => {
-    host.isHit ||= event.composedPath().some(isWanted);
-    if (host.isHit) return;
+  host.onMouse = (event) => {
+    const isOnTarget = event.composedPath().some(isWanted);
+    if (event.type === 'click') host.isHit ||= isOnTarget;
+    if (host.isHit || isOnTarget) return;
     event.stopPropagation();
-    event.preventDefault();
+    // Cancelling `pointerdown` would suppress `mousedown`, but not the change of focus.
+    if (event.type !== 'pointerdown') event.preventDefault();
   };
   return { x, y };
 }

@@ -20,8 +20,8 @@ export class NodeMenu {
    */
   #labels = new Set<string>();
   #needsFocus = false;
-  /** On a phone, selecting a node can unfold the sheet, which shrinks the view. */
-  #viewSize = '';
+  /** The size of the view at the latest render of the menu. */
+  #viewSize = { width: 0, height: 0 };
 
   constructor(
     private readonly app: Pick<App, 'run' | 'ui'>,
@@ -39,9 +39,10 @@ export class NodeMenu {
   /** Places the menu beside its node, towards the centre, and inside the view. */
   rendered(view: HTMLElement, g: Geometry): void {
     const menu = view.querySelector<HTMLElement>('.node-menu');
-    const size = `${g.width} ${g.height}`;
-    if (!menu || (!this.#needsFocus && size === this.#viewSize)) return;
-    this.#viewSize = size;
+    if (!menu) return;
+    const mustMove = this.#needsFocus || this.#isDisplaced(menu, g);
+    this.#viewSize = { width: g.width, height: g.height };
+    if (!mustMove) return;
     const { x, y } = nodeAt(g, this.#node);
     const { offsetWidth: width, offsetHeight: height } = menu;
     const within = (at: number, size: number, room: number) =>
@@ -51,6 +52,15 @@ export class NodeMenu {
     menu.style.top = within(y - 24, height, g.height);
     if (this.#needsFocus) menu.querySelector<HTMLElement>('button')?.focus();
     this.#needsFocus = false;
+  }
+
+  /**
+   * Whether a resize of the view forces the menu to move. A caption changes the view's height at any
+   * moment, so a menu that still fits stays where it is, or a click could land on another action.
+   */
+  #isDisplaced(menu: HTMLElement, g: Geometry): boolean {
+    if (g.width !== this.#viewSize.width) return true;
+    return g.height !== this.#viewSize.height && menu.offsetTop + menu.offsetHeight > g.height;
   }
 
   template(): TemplateResult | typeof nothing {
