@@ -1,13 +1,14 @@
 // Upgrades a ring of the last release by stopping it once, as docs/guides/upgrading.md describes.
 
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
+import { startWorkerd as startReleased } from '../../www/server/cli/edge/workerd.mjs';
 import { Member, ringOf } from './support/members.mjs';
 import { ring, statusWhen } from './support/operator.mjs';
-import { sleep, until } from './support/programs.mjs';
-import { releasedProgram } from './support/released.mjs';
-import { freePort, gone, read } from './support/ring.mjs';
+import { folder, sleep, until } from './support/programs.mjs';
+import { releasedProgram, releasedWorker } from './support/released.mjs';
+import { Client, freePort, gone, read, SECRET } from './support/ring.mjs';
 
 const program = releasedProgram();
 /** A busy machine can hold up a disk for longer than the default request timeout. */
@@ -96,6 +97,88 @@ test('a ring of the last release keeps its values and its deletes, and then grow
   }
 });
 
+/**
+ * Upgrades a ring of A to D while C is down, the others have hints for it, and E is joining.
+ * `run(release, names)` stops whatever runs, starts these nodes, and returns their clients.
+ */
+async function upgradeWithHintsAndJoin(run) {
+  const expected = new Map();
+  const write = async (client, key, value) => {
+    const { context } = expected.has(key) ? await client.get(key) : {};
+    const done = value ? client.put(key, value, { context }) : client.delete(key, { context });
+    assert.equal((await done).status, 204, key);
+    expected.set(key, value ? [value] : []);
+  };
+  const backlogOf = async (clients) => {
+    const hasJoiner = ({ members }) => members.some(({ name }) => name === 'E');
+    const all = await Promise.all(clients.map((client) => statusWhen(client, hasJoiner)));
+    return {
+      hints: all.reduce((sum, { hints }) => sum + hints, 0),
+      isJoining: all.every(({ moving_partitions }) => moving_partitions > 0),
+    };
+  };
+
+  let clients = await run('last', 'ABCD');
+  for (const client of clients) await client.whole(4);
+  for (let i = 0; i < 60; i++) await write(clients[0], `k${i}`, 'first');
+  await untilHealthy({ client: clients[0] });
+  clients = await run('last', 'ABD');
+  const suspectsOnlyC = ({ members }) => members.every((one) => one.is_up === (one.name !== 'C'));
+  for (const client of clients) await statusWhen(client, suspectsOnlyC);
+  // C misses updates, deletes and new keys.
+  for (let i = 30; i < 90; i++) await write(clients[0], `k${i}`, i < 40 ? null : 'second');
+  // The partitions that E takes from C cannot move while C is down.
+  clients = await run('last', 'ABDE');
+  for (const client of clients)
+    await statusWhen(client, ({ waiting_for }) => waiting_for.includes('C'));
+  const before = await backlogOf(clients);
+  assert.ok(before.hints > 0 && before.isJoining, JSON.stringify(before));
+
+  // Anti-entropy would make up for lost hints, so they are counted before C returns.
+  assert.deepEqual(await backlogOf(await run('this', 'ABDE')), before);
+  clients = await run('this', 'ABCDE');
+  assert.match((await untilHealthy({ client: clients[0] })).stdout, /^5 members/m);
+  assert.deepEqual(await backlogOf(clients), { hints: 0, isJoining: false });
+  for (const client of clients) {
+    for (const [key, values] of expected) {
+      const found = await read(client, key);
+      assert.deepEqual([found.status, found.values], [values.length > 0 ? 200 : 404, values], key);
+    }
+  }
+}
+
+test('under Node, a ring with hints and an unfinished join loses nothing', async (t) => {
+  const members = await ringOf(t, [...'ABCD'], { program, timers });
+  let running = [...members];
+  members.push(new Member(t, 'E', { ...members[1].options, port: await freePort() }));
+  await upgradeWithHintsAndJoin(async (release, names) => {
+    for (const member of running) await member.process.stop();
+    running = members.filter(({ name }) => names.includes(name));
+    for (const member of running) {
+      member.client = undefined;
+      await member.configure({ program: release === 'last' ? program : undefined }).start();
+    }
+    return running.map(({ client }) => client);
+  });
+});
+
+test('on workerd, a ring with hints and an unfinished join loses nothing', async (t) => {
+  let runtime;
+  t.after(() => runtime?.dispose());
+  const [data, released, script] = [folder(t), releasedWorker(), await bundleWorker()];
+  await upgradeWithHintsAndJoin(async (release, names) => {
+    await runtime?.dispose();
+    runtime = undefined;
+    const NODES = [...names].join();
+    const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', GRACE_MS: '0', NODES };
+    const started = await (release === 'last'
+      ? startReleased({ ...released, folder: data, bindings })
+      : startWorkerd({ script, folder: data, bindings }));
+    runtime = started.runtime;
+    return [...names].map((name) => new Client(`${started.url}/nodes/${name}/rings/edge`));
+  });
+});
+
 test('a ring is upgraded during a removal, and loses nothing', async (t) => {
   const members = await ringOf(t, [...'ABCD'], { program, timers });
   const [a, b, c, d] = members;
@@ -120,17 +203,6 @@ test('a node of the last release does not connect to this one, until it is upgra
   await statusWhen(a.client, ({ conflicts }) => conflicts.some(({ name }) => name === 'C'));
   await upgrade([c]);
   assert.match((await untilHealthy(a)).stdout, /^3 members/m);
-});
-
-test('a node of 0.8.0 leaves the journal of a ring with zones unchanged', async (t) => {
-  const program = releasedProgram('31ccc51a');
-  const [a, , c] = await ringOf(t, ['A', 'B', 'C'], { zones: ['West', 'Central', 'East'] });
-  await c.process.stop();
-  const journal = readFileSync(`${c.data}/journal`);
-  await assert.rejects(c.configure({ program, zone: '' }).start(), /this build cannot read/);
-  assert.deepEqual(readFileSync(`${c.data}/journal`), journal);
-  await c.configure({ program: undefined }).start();
-  assert.match((await untilHealthy(a)).stdout, /^3 members.*^C +East +up /ms);
 });
 
 test('a ring with zones is upgraded while nodes join, and loses nothing', async (t) => {

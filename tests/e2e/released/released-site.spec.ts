@@ -4,7 +4,7 @@ import { expect } from '@playwright/test';
 import { filesOf } from '../../bench/static-host.mjs';
 import { releasedSite } from '../../edge/support/released.mjs';
 import { expectRelease, settled, test, without } from '../support/deployments';
-import { Live, SLOW } from '../support/live';
+import { CART, Live, SLOW } from '../support/live';
 import { animations, face, showView } from '../support/page';
 
 // Two workers would build the release in the same folder at once.
@@ -33,7 +33,9 @@ test('progress, runs and journals survive the update from the last release', asy
   await settled(tab);
   const student = await site.open(released, '?lesson=2');
   await animations(student, 'skip');
-  await student.getByRole('button', { name: 'Next', exact: true }).click();
+  // The first step has three screens.
+  for (let screen = 0; screen < 3; screen++)
+    await student.getByRole('button', { name: 'Next', exact: true }).click();
   await expect(student.getByRole('region', { name: 'Lesson' })).toContainText('Step 2 of');
   // Progress counts the steps that are done.
   await student.locator('.choice').first().click();
@@ -90,4 +92,53 @@ test('a tab of this release takes over the live ring of a closed tab of the last
   await face(fresh.page, (it) => it.command({ join: { name: '' } }));
   await expect(fresh.node('G')).toHaveAccessibleName(/, up,/, SLOW);
   await expect(fresh.page.getByTestId('status')).toHaveText(/Healthy|Recovered|Rebalanced/, SLOW);
+});
+
+test('a tab’s ring with hints and an unfinished join loses nothing in the update', async ({
+  site,
+}) => {
+  const { host, context } = site;
+  const [released, current] = [filesOf(releasedSite()), host.files];
+  const put = async (live: Live, key: string) => {
+    const id = await live.command({ put: { key, value: key, via: 'D' } });
+    await expect.poll(async () => (await live.state()).ops[id]?.outcome, SLOW).toBe('ok');
+  };
+  const nodesOf = async (live: Live) => Object.values((await live.state()).nodes);
+  const keysOfG = async (live: Live) => Object.keys((await live.state()).nodes.G?.keys ?? {});
+
+  host.files = without(released, /offline\.js/);
+  const old = await Live.open(await context.newPage(), `${host.url}?live`);
+  await expectRelease(old.page, released);
+  const keys = Array.from({ length: 40 }, (_, i) => `k${i}`);
+  for (const key of keys) await put(old, key);
+  // These are the cart's replicas, so its only copies will be hints.
+  for (const node of 'ABC') await old.command({ crash: { node } });
+  await expect
+    .poll(async () => (await old.state()).nodes.D?.suspects?.toSorted(), SLOW)
+    .toEqual(['A', 'B', 'C']);
+  await put(old, CART);
+  // The partitions that G takes from them cannot move while they are down.
+  await old.command({ join: { name: '' } });
+  await expect(old.node('G')).toHaveAccessibleName(/, up,/, SLOW);
+  const before = await nodesOf(old);
+  expect(before.filter((node) => CART in node.keys)).toEqual([]);
+  expect(before.flatMap(({ hints }) => hints.map(({ key }) => key))).toContain(CART);
+  const received = await keysOfG(old);
+  await old.page.close();
+
+  host.files = without(current, /offline\.js/);
+  const fresh = await Live.open(await context.newPage(), `${host.url}?live&new`);
+  await expectRelease(fresh.page, current);
+  const stored = async () => {
+    const nodes = await nodesOf(fresh);
+    const valuesOf = (key: string) => nodes.flatMap((node) => node.keys[key] ?? []);
+    return {
+      hints: nodes.flatMap(({ hints }) => hints),
+      copies: [...keys, CART].map((key) => valuesOf(key).map(({ value }) => value)),
+    };
+  };
+  const copies = [...keys, CART].map((key) => [key, key, key]);
+  await expect.poll(stored, SLOW).toEqual({ hints: [], copies });
+  const late = (await keysOfG(fresh)).filter((key) => key !== CART && !received.includes(key));
+  expect(late, 'the keys that G still waited for at the stop').not.toEqual([]);
 });
