@@ -78,7 +78,7 @@ test('the exit status tells an unhealthy ring from a wrong argument', async (t) 
   assert.deepEqual([paused.code, JSON.parse(paused.stdout).status], [1, 'unknown']);
 });
 
-test('the status of a proxy is named, and not blamed on the release', async (t) => {
+test('the status of a proxy is named', async (t) => {
   const proxy = createServer((_, response) => response.writeHead(502).end('Bad Gateway'));
   await once(proxy.listen(0, '127.0.0.1'), 'listening');
   t.after(() => proxy.close());

@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { flawsOf } from '../../www/src/features/gossip/claims.test-support';
 import { Player } from '../../www/src/features/gossip/player';
 import { GossipScreen } from '../../www/src/features/gossip/screen';
-import { olderNodes, sentenceOf } from '../../www/src/features/gossip/words';
+import { sentenceOf } from '../../www/src/features/gossip/words';
 import { gossipControls, killSilently } from '../../www/src/features/live/gossip-controls';
 import { SILENT_FAILURE } from '../../www/src/features/shop/silent-failure';
 import { KILL } from '../../www/src/features/shop/tasks';
@@ -265,28 +265,6 @@ test('a failure can be replayed although nobody was watching', () =>
       (await until(/Each decides/)).audience.filter(({ suspicion }) => suspicion),
     ).toHaveLength(5);
   }));
-
-test(
-  'a node of an older release is named, and is not counted',
-  () =>
-    withVisit(ringOf(0), async (one) => {
-      const [{ reports }, { id }] = [one.ring, one.ring.member('B')];
-      const call = reports.call.bind(reports);
-      reports.call = (node, type, args, ms) =>
-        call(node, type, node === id ? { ...args, gossip: undefined } : args, ms);
-      const { until } = await watch(one);
-      const frames = [];
-      while (frames.length < 12) frames.push(await until(/^All 4 heard it/));
-      expect(olderNodes(frames[0])).toMatch(/^B runs an older release/);
-      // Only B knows whether its call was gossip or a greeting.
-      const fromOlder = frames.flatMap(({ hearings }) =>
-        hearings.filter(({ from }) => from === id),
-      );
-      const kinds = fromOlder.map(({ means, caller, node }) => `${means} ${caller === node}`);
-      expect(new Set(kinds)).toEqual(new Set(['gossip true', 'message false']));
-    }),
-  120_000,
-);
 
 test('a page that was hidden begins a new heartbeat, and replays a removal that it missed', () =>
   withVisit(ringOf(1), async (one) => {

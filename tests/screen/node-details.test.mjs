@@ -46,11 +46,5 @@ test.each(HOSTS)('the details of a %s agree with its store', (hosts, place, tran
 
     // Until the node reports on a newly selected key, the cart's versions do not stand in for it.
     expect(summaryOf(ring.member(first), 'other', ring.reports.names).copies).toBeUndefined();
-
-    if (hosts !== 'worker') return;
-    const { observed } = ring.member(first);
-    const report = { ...observed.report, sockets: undefined };
-    const older = summary({ ...ring.member(first), observed: { ...observed, report } });
-    expect(older.links.map((link) => link.transport)).toEqual(['']);
   }),
 );

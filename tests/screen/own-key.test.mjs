@@ -158,7 +158,7 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
     }));
 });
 
-test('a server’s ring leaves out only the keys that this page has put, and an older node gets no metadata', () =>
+test('a server’s ring leaves out only the keys that this page has put, and a put keeps its metadata', () =>
   withShop(EDGE, async (one) => {
     const { ring, shop, world, form } = one;
     const act = (ms, work) => one.run('act', work).then(() => world.scheduler.pass(ms));
@@ -185,13 +185,4 @@ test('a server’s ring leaves out only the keys that this page has put, and an 
     await act(500, () => one.commands.run({ put: { key: 'scripted', value: 'x', metadata } }));
     await act(0, () => form.send('get', 'scripted'));
     expect(form.requests[0].versions).toMatchObject([{ value: 'x', metadata }]);
-
-    const putToOlder = (metadata) =>
-      one.run('put', () => {
-        delete ring.member('A').observed.report.acceptsMetadata;
-        return one.commands.request({ kind: 'put', key: KEY, via: 'A', client: 'Bob', metadata })
-          .done;
-      });
-    expect((await putToOlder({ a: '1' })).message).toMatch(/^A runs an older release/);
-    expect(await putToOlder()).toBeUndefined();
   }));

@@ -270,17 +270,6 @@ describe.each([3, 5])('on %i nodes', (size) => {
       },
     ),
   );
-
-  test('a node of an older release makes it unknown', () =>
-    onRing(size, async ({ checkWith }) => {
-      const result = await checkWith(({ name }) => {
-        if (name === 'C') throw new Error('type: found "probe", allowed report, fault');
-      });
-      expect([result.status, named(result, 'C').problem]).toEqual([
-        'unknown',
-        'its release has no health check',
-      ]);
-    }));
 });
 
 test('an outage and its end are logged once by each other node', () =>

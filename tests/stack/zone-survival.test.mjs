@@ -119,7 +119,7 @@ test('tabs of two browsers rely on their server, which is no mistake', () =>
     await expectDoubt(run, /^B and C have no address, like all browser tabs, and rely on West/m);
   }));
 
-test('nothing is promised for nodes that report no links, as in release 0.9.0', () =>
+test('nothing is promised for nodes that report no links', () =>
   runCase(inZones('West Central East'), async (run) => {
     const restore = replace([[HealthCheck.prototype, 'onLocation', () => {}]]);
     await expectDoubt(run, /^The links of A, B and C could not be checked/m).finally(restore);

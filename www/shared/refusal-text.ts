@@ -13,8 +13,8 @@ export interface RefusedKey {
   nodes: string[];
 }
 
-/** Says why the named nodes are full, and what helps. Releases up to 0.7.0 report no `causes`. */
-export function fullText(names: string[], causes: FullNode[] = []): string {
+/** Says why the named nodes are full, and what helps. */
+export function fullText(names: string[], causes: FullNode[]): string {
   const groups = new Map<string, { node?: FullNode; names: string[] }>();
   for (const name of names) {
     const node = causes.find((one) => one.name === name && one.cause !== 'unknown');
@@ -72,5 +72,5 @@ export function keyPath(key: Uint8Array): string {
 }
 
 /** Describes full nodes for the commands. The other replicas of a key may still reach W. */
-export const fullLine = (names: string[], causes?: FullNode[]): string =>
+export const fullLine = (names: string[], causes: FullNode[]): string =>
   `A write fails unless W nodes have room for it: ${fullText(names, causes)}.`;

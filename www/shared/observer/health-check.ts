@@ -15,9 +15,7 @@ export type SendProbe = (
 ) => Promise<ProbeResult> | null;
 
 function problemOf(error: Error): string {
-  if (error instanceof NoResponse) return 'it did not respond';
-  const isOlder = error.message.startsWith('type: found');
-  return isOlder ? 'its release has no health check' : error.message;
+  return error instanceof NoResponse ? 'it did not respond' : error.message;
 }
 
 /** Resolves when the check has its result. */

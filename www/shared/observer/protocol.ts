@@ -43,23 +43,21 @@ export interface Report extends FaultStatus {
   incarnation: number;
   /** Whether this observer may inject faults. */
   acceptsFaults: boolean;
-  /** Releases up to 0.9.0 omit this, and ignore the metadata of an observer's put. */
-  acceptsMetadata?: true;
   /** The nodes that it has a link to. */
   links: number[];
-  /** Those of them that it reaches by WebSocket. Releases up to 0.8.0 omit this and `sent`. */
-  sockets?: number[];
+  /** Those of them that it reaches by WebSocket. */
+  sockets: number[];
   /** Its messages to other nodes while it was observed. The observer protocol does not count. */
-  sent?: SentCounts;
+  sent: SentCounts;
   /** Where the other nodes of its deployment accept sockets, on the same origin. */
   siblingPaths: string[];
-  /** The nodes that cannot connect to it. Releases up to 0.5.0 do not report them. */
-  conflicts?: Conflict[];
+  /** The nodes that cannot connect to it. */
+  conflicts: Conflict[];
   /** The names that clients gave, by the number of their request. */
   clients: Record<number, string>;
   /** Null while the node is not running. */
   node: NodeReport | null;
-  /** Present if the query asks for it, the node is running, and its release is later than 0.8.0. */
+  /** Present if the query asks for it, and the node is running. */
   gossip?: GossipReport;
 }
 
@@ -71,8 +69,8 @@ export interface ClientResponse {
   receipt?: Receipt;
 }
 
-/** The zone that a node was started with, and its links. Releases up to 0.9.0 do not report it. */
-export interface NodeLocation extends Required<Pick<Report, 'links' | 'sockets'>> {
+/** The zone that a node was started with, and its links. */
+export interface NodeLocation extends Pick<Report, 'links' | 'sockets'> {
   zone: string;
 }
 
@@ -95,7 +93,7 @@ export type Result = { id: number; value: unknown } | { id: number; error: strin
 /** A response has only this many bytes of a binary value. */
 export const BINARY_BYTES_MAX = 4_096;
 
-/** The error of a result that exceeds a packet. Released nodes give no other sign of it. */
+/** The error of a result that exceeds a packet. */
 export const RESPONSE_TOO_LARGE = 'the response is too large for the page; use the HTTP API';
 
 export const encodeBody = (message: object): Uint8Array =>

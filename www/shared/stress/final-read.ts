@@ -34,7 +34,7 @@ export function absenceIn(members: readonly Member[]): string | undefined {
 /** Returns what would keep the ring from settling unless somebody intervenes, or nothing. */
 export function obstacleIn(members: readonly Member[]): string | undefined {
   for (const { name, report } of members) {
-    const conflict = report?.conflicts?.find(({ id }) => members.some((one) => one.id === id));
+    const conflict = report?.conflicts.find(({ id }) => members.some((one) => one.id === id));
     if (conflict) return `${name} cannot connect to ${conflict.name} (${conflict.reason})`;
     if (report?.partition) return `${name} is in a network partition`;
   }

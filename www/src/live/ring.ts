@@ -213,7 +213,7 @@ export class LiveRing extends Emitter<'reported'> {
   }
 
   get #versioning(): string {
-    return this.reports?.view?.settings?.versioning ?? 'dotted';
+    return this.reports?.view?.settings.versioning ?? 'dotted';
   }
 
   startShoppers(): Promise<void> {

@@ -75,7 +75,7 @@ test.each(['', '\0\0\0\0', '{"pid":1', 'null'])('a lock that was left as %j is t
 
 const onLinux = test.runIf(process.platform === 'linux');
 
-onLinux('a node of release 0.5.0 holds the folder until it ends, even unreaped', async () => {
+onLinux('a node without a system lock holds the folder until it ends, even unreaped', async () => {
   const parent = spawn('sh', ['-c', 'sleep 60 & echo $!; exec sleep 60']);
   onTestFinished(() => void parent.kill());
   const pid = Number(String(await once(parent.stdout, 'data')));

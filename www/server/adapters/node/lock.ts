@@ -33,7 +33,7 @@ export interface FolderLock {
 /** Locks a range of a file, and returns false if another has it. Throws if locks are unsupported. */
 export type TryLock = (file: number, offset: number, length: number) => boolean;
 
-/** The contents of the lock file. Releases up to 0.5.0 read and write the first two fields. */
+/** The contents of the lock file. */
 interface Holder {
   pid: number;
   /** When the process started, where Linux tells that. Process ids are reused. */

@@ -48,10 +48,7 @@ async function check(flags: ConnectionFlags, signal: AbortSignal): Promise<Healt
   } catch (error) {
     if (error instanceof BadFlag) throw error;
     if (error instanceof ErrorResponse && error.httpStatus < 500 && error.httpStatus !== 429) {
-      const isOlder = error.httpStatus === 404 && error.message.includes('/keys/KEY');
-      throw isOlder
-        ? new Mistake('the node’s release has no health check')
-        : new BadFlag(error.message);
+      throw new BadFlag(error.message);
     }
     if (signal.aborted) return 'the node did not respond in time';
     if (error instanceof Mistake) return error.message;

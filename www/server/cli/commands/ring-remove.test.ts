@@ -7,6 +7,7 @@ import { main } from './ring-remove.ts';
 
 afterEach(() => void vi.restoreAllMocks());
 
+const STATUS = { ring: 'r', n: 3, zones: [], full_nodes: [], refused_keys: [] };
 const refused = { key: 'photo', path: 'photo', nodes: ['A'] };
 
 test.each([
@@ -18,7 +19,7 @@ test.each([
     { name: 'C', membership: 'member', is_up },
     { name: 'N', membership: 'leaving', is_up: true, partitions: 1 },
   ];
-  const request = async () => ({ ring: 'r', n: 3, members, waiting_for: ['A'], ...more });
+  const request = async () => ({ ...STATUS, members, waiting_for: ['A'], ...more });
   vi.spyOn(RingClient, 'connect').mockResolvedValue({ request } as unknown as RingClient);
   vi.spyOn(console, 'error').mockReturnValue();
   let now = 0;
@@ -33,7 +34,7 @@ test.each([
   let member = { name: 'N', membership: 'member', is_up };
   const request = async (method: string) => {
     if (method === 'DELETE') member = { name: 'N', membership: 'removed', is_up: true };
-    return { n: 3, members: [member], refused_keys: [] };
+    return { ...STATUS, members: [member] };
   };
   vi.spyOn(RingClient, 'connect').mockResolvedValue({ request } as unknown as RingClient);
   vi.spyOn(console, 'log').mockReturnValue();
@@ -65,7 +66,7 @@ test.each([
     { name: 'E', membership: 'member', is_up: true },
     { name: 'N', membership: 'leaving', is_up: true, partitions },
   ];
-  const request = async () => ({ members, waiting_for: ['E'], full_nodes: [] });
+  const request = async () => ({ ...STATUS, members, waiting_for: ['E'] });
   vi.spyOn(RingClient, 'connect').mockResolvedValue({ request } as unknown as RingClient);
   let now = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => (now += 200_000));
@@ -79,7 +80,7 @@ test('a removal outlasts a reset of each of its connections', async () => {
   const server = createServer((request, response) => {
     if (++requests % 2 === 1) return void request.socket.destroy();
     const members = [{ name: 'N', membership: requests > 6 ? 'removed' : 'member', is_up: true }];
-    response.end(JSON.stringify({ ring: 'r', members }));
+    response.end(JSON.stringify({ ...STATUS, members }));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   onTestFinished(() => void server.close());

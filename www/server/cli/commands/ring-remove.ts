@@ -127,7 +127,7 @@ async function follow(
 }
 
 function otherCause(name: string, status: Status, isDown: boolean, isAtLast: boolean): string {
-  const { waiting_for, full_nodes = [] } = status;
+  const { waiting_for, full_nodes } = status;
   const receivers = `waiting for ${waiting_for.join(' and ') || name}`;
   const full = full_nodes.filter((one) => waiting_for.includes(one));
   if (full.length > 0) return `${receivers}: ${fullText(full, status.full_causes)}`;

@@ -29,8 +29,8 @@ export async function main(args: string[]): Promise<void> {
 }
 
 function report(status: Status): string {
-  const { ring, node, n, r, w, keys, hints, problem, conflicts = [], full_nodes = [] } = status;
-  const { zones = [], zone_error, waiting_for = [] } = status;
+  const { ring, node, n, r, w, keys, hints, problem, conflicts, full_nodes } = status;
+  const { zones, zone_error, waiting_for } = status;
   const members = status.members.filter(({ membership }) => membership !== 'removed');
   const rows = members.map((one) => [
     one.name,
@@ -68,8 +68,6 @@ function report(status: Status): string {
 
 /** Uses the words of the flags and of `CONFIG`, so that they can be copied for a new node. */
 function settingsOf({ versioning, quorum, read_repair, partitioning }: Status): string {
-  if (!partitioning)
-    return `Versioning: ${versioning}. The node’s release reports no more settings.`;
   const { strategy, tokens_per_node: tokens, partitions } = partitioning;
   const layout = [
     `strategy ${strategy}`,
@@ -81,7 +79,7 @@ function settingsOf({ versioning, quorum, read_repair, partitioning }: Status): 
 }
 
 function stateOf({ id, name, is_up, membership }: MemberStatus, status: Status): string {
-  const { conflicts = [], unheard = [] } = status;
+  const { conflicts, unheard } = status;
   const liveness = unheard.includes(name) ? 'unknown' : is_up ? 'up' : 'down';
   const state = conflicts.some((one) => one.id === id) ? 'incompatible' : liveness;
   return membership === 'member' ? state : `${state}, ${membership}`;

@@ -80,10 +80,9 @@ export class RingClient {
     const base = socket.replace(/^ws/, 'http').replace(/\/rings\/[^/]+\/socket.*$/, '');
     if (named) return new RingClient(`${base}/rings/${named}`, secret, signal);
     const { status, json } = await sendAgainIfReset('GET', `${base}/health`, { signal });
-    // The releases without `/health` respond with 404.
     if (!json?.ring && status >= 300 && status !== 404)
       throw new Mistake(json?.error ?? foreignStatus(base, status));
-    if (!json?.ring) throw new Mistake(`${base} is not a node of a ring, or runs an older release`);
+    if (!json?.ring) throw new Mistake(`${base} is not a node of a ring`);
     return new RingClient(`${base}/rings/${json.ring}`, secret, signal);
   }
 

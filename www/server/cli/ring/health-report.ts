@@ -8,7 +8,7 @@ import { count } from './progress.ts';
 import { table } from './table.ts';
 import { withZones, zoneLossLines, zoneWarnings } from './zones.ts';
 
-export type Health = RingCheck & { ring: string; full_causes?: FullNode[] };
+export type Health = RingCheck & { ring: string; full_causes: FullNode[] };
 
 const figure = (number: number): string => number.toLocaleString('en');
 const some = (parts: (string | false | null)[]): string[] => parts.flatMap((part) => part || []);
@@ -39,7 +39,7 @@ function keysLine({ keys, deleted_keys, n, members, is_exact }: Health): string 
 }
 
 function remarks(health: Health): string[] {
-  const { outstanding, offline_partitions, n, status, nodes, zones = [] } = health;
+  const { outstanding, offline_partitions, n, status, nodes, zones } = health;
   const incompatible = nodes.flatMap((node) => (node.is_incompatible ? node.name : []));
   const down = outstanding.down.filter((name) => !incompatible.includes(name));
   const { full, refused, moving, missing_members } = outstanding;
@@ -69,7 +69,7 @@ function remarks(health: Health): string[] {
 }
 
 export function report(health: Health): string {
-  const { ring, status, problem, nodes, zones = [] } = health;
+  const { ring, status, problem, nodes, zones } = health;
   const hasDeleted = nodes.some(({ deleted_keys }) => deleted_keys > 0);
   const header = ['NODE', 'STATE', 'KEYS', ...(hasDeleted ? ['DELETED'] : []), 'OUTSTANDING'];
   const rows = nodes.map((node) => [

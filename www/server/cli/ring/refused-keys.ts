@@ -3,9 +3,9 @@
 import type { Status } from '../../../shared/host/operator.ts';
 import { mergeAdvice, refusedText } from '../../../shared/refusal-text.ts';
 
-/** Returns a line for each key, and advice. A node of an earlier release reports no keys. */
+/** Returns a line for each key, and advice. */
 export function refusedKeyLines(status: Status): string[] {
-  const { refused_keys: keys = [], has_more_refused_keys } = status;
+  const { refused_keys: keys, has_more_refused_keys } = status;
   const [first] = keys;
   if (!first) return [];
   return [

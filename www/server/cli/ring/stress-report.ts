@@ -11,7 +11,7 @@ import { count } from './progress.ts';
 /** What `--json` prints. */
 export interface StressReport extends Omit<Figures, 'failedButPresent' | 'latencyMs' | 'notSent'> {
   nodes: string[];
-  /** Null if the nodes run a release that does not report them. */
+  /** Null if no node has reported them. */
   settings: RingSettings | null;
   clients: number;
   /** The nodes that had clients. */

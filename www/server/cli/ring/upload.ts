@@ -39,7 +39,6 @@ export async function* upload(
           yield* send(batch);
           continue;
         }
-        // A node of release 0.5.0 or earlier gives no counts, and stops at a refused record.
         if (!(error instanceof ErrorResponse && 'refused' in error.body)) throw error;
         const isFinished = error.httpStatus === 409;
         yield resultOf(batch, error.body as ImportResult, isFinished);

@@ -8,7 +8,7 @@ export const isAtLastPartition = (node: Status['members'][number]): boolean =>
   node.membership === 'leaving' && node.is_up && node.partitions === 1;
 
 /** Returns advice such as "waiting for E (ws://…), which is down: …", unless none is down. */
-export function waitingForDown({ members, waiting_for = [], stranded }: Status): string | null {
+export function waitingForDown({ members, waiting_for, stranded }: Status): string | null {
   if (stranded) {
     const force = `ring remove ${stranded.nodes[0]?.name} --force`;
     const them = stranded.nodes.length === 1 ? 'it' : 'them';

@@ -189,7 +189,7 @@ export function drawFrame(layout: Layout, frame: Frame, tabStop: string): SVGTem
     : frame.faults.cuts.map((cut) => drawBreaks(g, order, indicesOf(fenced([cut]))));
   const margin = Math.min(4.5, g.disc / 5);
   const drawOne = (node: NodeFrame) => {
-    const { id, name, absence, hasHeard, isOlder } = node;
+    const { id, name, absence, hasHeard } = node;
     const [index = 0, isSubject] = [indices.get(id), id === frame.subject.id];
     const { x, y } = nodeAt(g, index);
     const own = isSubject && g.dots ? { ...g, dots: false, disc: DISC_MIN_PX } : g;
@@ -213,7 +213,7 @@ export function drawFrame(layout: Layout, frame: Frame, tabStop: string): SVGTem
       state && !textPx && !isSubject
         ? drawKnowledge(g, index, state === 'suspects' ? frame.subject.name : undefined)
         : nothing,
-      textPx && !absence && !isOlder ? drawCard(layout, frame, node, index) : nothing,
+      textPx && !absence ? drawCard(layout, frame, node, index) : nothing,
     ];
   };
   return svg`${onEachRing(g, () => svg`<circle class="orbit" r=${g.orbit} />`)}${breaks}${drawArrows(layout, frame)}${drawTimeouts(layout, frame)}

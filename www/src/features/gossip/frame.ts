@@ -89,9 +89,7 @@ export function frameOf({ subject, members, knowledge, spread, fresh, ...rest }:
   return {
     ...{ ...rest, kind, from_ms, faults, faultsBefore, nodes, hearings },
     subject: nodeOf(subject),
-    audience: nodes.filter(
-      (it) => it.id !== subject.id && !it.absence && !it.hasLeft && !it.isOlder,
-    ),
+    audience: nodes.filter((it) => it.id !== subject.id && !it.absence && !it.hasLeft),
     number: spread.heartbeat?.number,
   };
 }

@@ -13,7 +13,7 @@ import { type Frame, isAboutMembers, isAboutSilence, suspecting } from './frame'
 import { Interference } from './interference';
 import { Player } from './player';
 import { GossipStage } from './stage';
-import { backgroundTimeouts, olderNodes, ruleOf, sentenceOf } from './words';
+import { backgroundTimeouts, ruleOf, sentenceOf } from './words';
 
 export { default as styles } from './gossip.css?inline';
 
@@ -192,7 +192,6 @@ export class GossipScreen implements GossipView {
 
   #rule(frame: Frame): TemplateResult | typeof nothing {
     const text =
-      olderNodes(frame) ||
       (this.#interference.hasStoppedTraffic && backgroundTimeouts(frame)) ||
       (!isAboutMembers(frame) && ruleOf(frame, this.#stage.hasCards));
     return text ? html`<p class="spread-rule">${text}</p>` : nothing;

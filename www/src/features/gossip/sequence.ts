@@ -144,8 +144,7 @@ export class Sequence {
 
   #awaitHeartbeat(): void {
     this.#skip(this.#pending.length);
-    const isReporting = !this.ring.nodes().find(({ id }) => id === this.subject.id)?.isOlder;
-    this.#spread = new Spread('heartbeat', this.#at_ms, this.#knowledge, isReporting);
+    this.#spread = new Spread('heartbeat', this.#at_ms, this.#knowledge, true);
     this.#phase = 'waiting';
   }
 

@@ -223,9 +223,7 @@ export function sentenceOf(frame: Frame): string {
     if (nodes.some(({ id, absence }) => id !== subject.id && absence === 'unknown')) {
       return 'No other node reports gossip to this page.';
     }
-    return nodes.some(({ isOlder }) => isOlder)
-      ? 'These nodes do not report gossip. Upgrade them to watch it.'
-      : `No other node is running, so none can hear of ${subject.name}.`;
+    return `No other node is running, so none can hear of ${subject.name}.`;
   }
   if (frame.kind === 'fault') return fault(frame);
   if (phase === 'waiting') return `Waiting for news of ${subject.name}…`;
@@ -276,27 +274,20 @@ export function backgroundTimeouts(frame: Frame): string {
     : '';
 }
 
-/** Says what the dashed arrows are. An older node's message may have been gossip. */
+/** Says what the dashed arrows are. */
 export function otherArrows(frame: Frame): string {
   const all = frame.hearings.flatMap(({ means, from }) =>
     means === 'gossip' || from === undefined ? [] : means,
   );
   const kinds = [...new Set(all)].join(' or ');
-  return kinds && !olderNodes(frame) ? `${kinds}, not gossip` : kinds;
-}
-
-export function olderNodes({ nodes }: Frame): string {
-  const names = namesOf(nodes.filter(({ isOlder }) => isOlder));
-  return names.length > 0
-    ? `${clause(names, 'runs', 'run')} an older release, which reports no gossip.`
-    : '';
+  return kinds && `${kinds}, not gossip`;
 }
 
 /** What a screen reader says of a node. */
 export function labelOf(frame: Frame, node: NodeFrame): string {
-  const { name, absence, number, age_ms, hasHeard, suspicion, isOlder } = node;
+  const { name, absence, number, age_ms, hasHeard, suspicion } = node;
   const state = `Node ${name}, ${absence ?? 'up'}`;
-  if (absence || isOlder) return isOlder ? `${state}, reports no gossip` : state;
+  if (absence) return state;
   const heard = hasHeard ? 'has heard' : 'has not heard';
   if (isAboutMembers(frame)) return `${state}, ${heard}`;
   const earlier = node.isBeforeRestart ? ' from before the restart' : '';

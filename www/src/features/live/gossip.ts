@@ -92,11 +92,9 @@ export class LiveGossip implements GossipRing {
   }
 
   nodes(): GossipNode[] {
-    const older = this.#recording?.olderNodes;
-    return [
-      ...this.#members.map((node) => ({ ...node, isOlder: older?.has(node.id) })),
-      ...this.#departed.map((node) => ({ ...node, hasLeft: true })),
-    ].sort((a, b) => a.turn - b.turn);
+    return [...this.#members, ...this.#departed.map((node) => ({ ...node, hasLeft: true }))].sort(
+      (a, b) => a.turn - b.turn,
+    );
   }
 
   latestChange(since_ms = 0): Change | undefined {

@@ -60,7 +60,7 @@ export function liveKeyRing(ring: LiveRing, commands: Commands): KeyRing {
         run,
         { ...run.snap, actions: [...situation.actions] },
         {
-          versioning: (reports?.view?.settings?.versioning ?? 'dotted') as Versioning,
+          versioning: (reports?.view?.settings.versioning ?? 'dotted') as Versioning,
           requests: explainable(client.requests, run.snap.key),
           lost: ring.ledger.losses.lost,
           unreported: silent.map(({ name }) => name),
@@ -74,7 +74,7 @@ export function liveKeyRing(ring: LiveRing, commands: Commands): KeyRing {
     situation: () =>
       ring.situation &&
       run.snap && { ...ring.situation, zones: zonesOf(run.snap.ring, ring.zones.names) },
-    versioning: () => ring.reports?.view?.settings?.versioning ?? '',
+    versioning: () => ring.reports?.view?.settings.versioning ?? '',
     participant: () => (ring.room ? ring.ownName : undefined),
     keysAddress: () => keysAddress(ring.link?.via ?? ''),
     changed: () => ui.changed(),

@@ -132,7 +132,7 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
     awaitedLeaver: reports ? awaitedLeaverOf(reports, ring.members) : undefined,
     departure: ring.departure,
     diskLostAt: ring.diskLostAt,
-    versioning: (reports?.view?.settings?.versioning ?? 'dotted') as Versioning,
+    versioning: (reports?.view?.settings.versioning ?? 'dotted') as Versioning,
     requests: ring.client.requests,
     sending: last && isYetToBeShown(ring, last) ? last : undefined,
     isShowingRequest:

@@ -11,8 +11,6 @@ import { nodeTag } from '../../ui/node-tag';
 import { row } from '../../ui/rows';
 import { showModal } from './start-over';
 
-const OLDER = 'This node runs an older release, which does not report the transport of each link.';
-
 type Running = Extract<NodeSummary, { is: 'running' }>;
 
 function copyRow({ hintFor, versions, omitted }: StoredCopy): TemplateResult {
@@ -33,11 +31,10 @@ function keySection(key: string, { copies }: Running): TemplateResult {
 
 function runningRows({ links, suspects, keys, deletedKeys, hints }: Running): TemplateResult {
   const deleted = deletedKeys > 0 ? `, ${count(deletedKeys, 'deleted key')}` : '';
-  const linkRows = links.map(({ transport, nodes }) => row(transport || 'links', nodes.join(', ')));
+  const linkRows = links.map(({ transport, nodes }) => row(transport, nodes.join(', ')));
   return html`${row('suspects', suspects.join(', ') || 'nobody')}
     ${row('stores', `${count(keys, 'key')}${deleted} and ${count(hints, 'hint')}`)}
-    ${links.length > 0 ? linkRows : row('links', 'none')}
-    ${links.some(({ transport }) => !transport) ? html`<p>${OLDER}</p>` : nothing}`;
+    ${links.length > 0 ? linkRows : row('links', 'none')}`;
 }
 
 function stateText(summary: NodeSummary): string {

@@ -1,15 +1,15 @@
 /** The table of the messages that each transport carries. */
 
-import { html, nothing, type TemplateResult } from 'lit';
+import { html, type TemplateResult } from 'lit';
 import type { SentCounts } from '../../../shared/links/traffic';
-import { type Rates, TRANSPORT_NAMES } from '../../live/observing/transports';
-import { count, figure } from '../../state/text';
+import { TRANSPORT_NAMES } from '../../live/observing/transports';
+import { figure } from '../../state/text';
 import { MANUAL, manualLink } from '../../ui/manual';
 
 const EDGE_RECIPE = `${MANUAL}live-ring.html#stop-the-edge-server`;
 
 /** If the page `hasManual`, an idle WebSocket leads to the recipe for a ring that uses it. */
-export function transportTable({ uncounted, ...rates }: Rates, hasManual = false): TemplateResult {
+export function transportTable(rates: SentCounts, hasManual = false): TemplateResult {
   const name = (kind: keyof SentCounts) =>
     kind === 'socket' && hasManual && Math.round(rates.socket) === 0
       ? manualLink(
@@ -20,7 +20,6 @@ export function transportTable({ uncounted, ...rates }: Rates, hasManual = false
   const row = (kind: keyof SentCounts) =>
     html`<div data-transport=${kind}><dt translate="no">${name(kind)}</dt>
       <dd translate="no">${figure(Math.round(rates[kind]))}</dd></div>`;
-  const note = html`<p>This omits ${count(uncounted, 'node')} of an older release.</p>`;
   return html`<div class="transports"><h2>Messages a second</h2>
-    <dl>${row('channel')}${row('socket')}</dl> ${uncounted > 0 ? note : nothing}</div>`;
+    <dl>${row('channel')}${row('socket')}</dl></div>`;
 }

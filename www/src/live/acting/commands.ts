@@ -110,13 +110,6 @@ export class Commands {
     checkKey(request.key ?? '');
     const named = request.via ? this.#member(request.via) : undefined;
     const node = named && this.#reports.isLinked(named.id) ? named : this.#anyNode();
-    const report = this.#reports.nodes.get(node.id)?.report;
-    const hasMetadata = Object.keys(request.metadata ?? {}).length > 0;
-    if (hasMetadata && report && !report.acceptsMetadata) {
-      throw new Error(
-        `${node.name} runs an older release, which cannot take metadata from this page. Leave the metadata out, or choose another node.`,
-      );
-    }
     const { op, done } = ring.client.send({ ...request, via: node.name }, async (sent) => {
       if (this.deletesNothing(request)) return { outcome: 'ok', versions: [] };
       if (!clock && ring.held) await ring.held.end('request');
@@ -128,7 +121,7 @@ export class Commands {
 
   /** Only a timestamp lets a tombstone supersede a version that the delete's read has not seen. */
   deletesNothing({ kind, context }: Unrouted): boolean {
-    const isLastWriteWins = this.#reports.view?.settings?.versioning === 'last-write-wins';
+    const isLastWriteWins = this.#reports.view?.settings.versioning === 'last-write-wins';
     return kind === 'delete' && !isLastWriteWins && this.#ring.client.foundNothing(context);
   }
 
@@ -271,9 +264,7 @@ export class Commands {
    */
   async addNode(given?: string): Promise<void> {
     if (this.room < 1) throw new Error(RING_IS_FULL);
-    const { ring, settings, used_names: taken = [] } = this.#reports.view ?? {};
-    // Nodes of release 0.4.0 report only N, R and W.
-    const config = settings ?? (ring && { n: ring.n, r: ring.r, w: ring.w });
+    const { ring, settings: config, used_names: taken = [] } = this.#reports.view ?? {};
     // During a total partition a new node is on the second side, so its seed must be too.
     const seed = this.#anyNode(partitionOf(this.#ring.members)?.sides[1]).id;
     const seedAddress = ring?.nodes.find(({ id }) => id === seed)?.address;

@@ -108,10 +108,8 @@ export class LiveDetection {
     if (held && this.#holds.at(-1) !== held) this.#holds = [...this.#holds, held].slice(-HOLDS_MAX);
     this.#noteFaults();
     const replicas = members.find(({ observed }) => observed?.key?.key === CART)?.observed?.key;
-    // A node of an older release reports no gossip, so its opinion would be missing.
-    const known = [...this.#tracks.values()].filter((it) => it.recording.olderNodes.size === 0);
     const names = replicas?.replicas.map(this.#nameOf) ?? [];
-    this.#followed = isNarrated ? byInterest(known, names) : [];
+    this.#followed = isNarrated ? byInterest([...this.#tracks.values()], names) : [];
     for (const track of this.#followed) this.#read(track);
     for (const track of this.#tracks.values())
       this.#listen(track, this.#followed.includes(track) && !this.#isAtRest(track));

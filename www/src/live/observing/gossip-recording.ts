@@ -32,8 +32,6 @@ const explains = (cause: GossipEvent | undefined, { kind, heartbeat }: GossipEve
   cause?.kind === kind && (kind !== 'heartbeat' || !isNewer(heartbeat, cause.heartbeat));
 
 export class GossipRecording implements GossipListener {
-  /** The running nodes whose release does not report gossip. */
-  readonly olderNodes = new Set<number>();
   readonly #sources = new Map<number, Source>();
   /** When each node was last asked, if it has answered. */
   readonly #askedAt = new Map<number, number>();
@@ -52,7 +50,6 @@ export class GossipRecording implements GossipListener {
     const copy = new GossipRecording(this.about, faults);
     for (const [node, source] of this.#sources)
       copy.#sources.set(node, { ...source, pending: [...source.pending], read: {} });
-    for (const node of this.olderNodes) copy.olderNodes.add(node);
     copy.#rules = this.#rules;
     return copy;
   }
@@ -76,7 +73,6 @@ export class GossipRecording implements GossipListener {
 
   onReport(id: number, { node, gossip, incarnation }: Report, askedAt: number): void {
     this.#askedAt.set(id, askedAt);
-    if (node) this.olderNodes[gossip ? 'delete' : 'add'](id);
     if (!node || !gossip) return;
     const known = this.#sources.get(id);
     const { offset_ms: best = Infinity, read = {} } =

@@ -18,7 +18,6 @@ export type NodeSummary = { place: string } & (
   | { is: 'killed'; hasLostDisk: boolean }
   | {
       is: 'running';
-      /** `transport` is '' if the node's release does not report it. */
       links: { transport: string; nodes: string[] }[];
       suspects: string[];
       keys: number;
@@ -39,7 +38,7 @@ export function summaryOf(
   if (report?.killed) return { place, is: 'killed', hasLostDisk: report.killed.isDiskLost };
   if (!report?.node) return { place, is: 'silent' };
   const nameOf = (id: number): string => names.get(id) ?? 'another node';
-  const links = [...Object.values(TRANSPORT_NAMES), ''].flatMap((transport) => {
+  const links = Object.values(TRANSPORT_NAMES).flatMap((transport) => {
     const ids = report.links.filter((to) => transportTo(report, to) === transport);
     return ids.length > 0 ? { transport, nodes: ids.map(nameOf).sort() } : [];
   });

@@ -8,16 +8,10 @@ export const TRANSPORT_NAMES = { channel: 'BroadcastChannel', socket: 'WebSocket
 /** A rate is the mean over about this time. */
 const PERIOD_MS = 3_000;
 
-export interface Rates extends SentCounts {
-  /** The running nodes whose release does not count its messages. */
-  uncounted: number;
-}
-
 /** Returns the transport on which a node sends to another, or '' if its report does not say. */
 export function transportTo(report: Report | null | undefined, to: number): string {
   if (!report) return '';
-  if (report.runtime !== 'worker' || report.sockets?.includes(to)) return TRANSPORT_NAMES.socket;
-  if (!report.sockets) return '';
+  if (report.runtime !== 'worker' || report.sockets.includes(to)) return TRANSPORT_NAMES.socket;
   // Without a link, a message goes through a relay, and only sockets lead to those.
   if (!report.links.includes(to)) return report.sockets.length > 0 ? TRANSPORT_NAMES.socket : '';
   return TRANSPORT_NAMES.channel;
@@ -73,12 +67,11 @@ export class Transports {
   }
 
   /** Returns the messages a second of all nodes that have reported lately. */
-  rates(): Rates {
-    const rates = { channel: 0, socket: 0, uncounted: 0 };
+  rates(): SentCounts {
+    const rates = { channel: 0, socket: 0 };
     for (const [id, readings] of this.#readings) {
       const [first, last] = [readings[0], readings.at(-1)];
       if (!first || !last || performance.now() > last.at + PERIOD_MS) this.#readings.delete(id);
-      else if (!first.sent || !last.sent) rates.uncounted += 1;
       else {
         const seconds = Math.max(1, (last.at - first.at) / 1000);
         rates.channel += (last.sent.channel - first.sent.channel) / seconds;

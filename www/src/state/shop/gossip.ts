@@ -50,8 +50,6 @@ export interface GossipNode {
   /** On a ring with both transports, the nodes that share a BroadcastChannel have the same. */
   channel?: number;
   hasLeft?: boolean;
-  /** Whether it runs a release that records no gossip. */
-  isOlder?: boolean;
 }
 
 /** `unknown` is a real node that does not report, and `left` may also be yet to join. */
