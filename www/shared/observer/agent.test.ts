@@ -41,7 +41,7 @@ function agentWith(allowsFaults = false) {
     request: async (submit: (given: object) => number) => submit(peer) && node.reply,
     remove: vi.fn(async (_node: number, _isForced: boolean) => null),
   };
-  const options = { name: 'A', secret: '', runtime: 'worker', allowsFaults } as const;
+  const options = { name: 'A', runtime: 'worker', allowsFaults } as const;
   const agent = new Agent(options, host as unknown as AgentHost);
   const post = (type: string, args: object, link = 'socket', header = {}) => {
     const body = encodeBody({ id: 4, type, args });

@@ -11,14 +11,13 @@ import { listOf } from '../../state/name-lists';
 export function conflictText(members: readonly Member[]): string {
   const running = members.flatMap(({ name, host, observed }) => {
     const { node, conflicts = [] } = observed?.report ?? {};
-    return node ? { name, host, conflicts, version: node.wire_version ?? 0 } : [];
+    return node ? { name, host, conflicts, version: node.wire_version } : [];
   });
   const newest = Math.max(...running.map(({ version }) => version));
   const older = running.filter(({ version }) => version < newest);
   if (older.length > 0) {
-    // A tab of 0.8.0 or earlier installs the new release on one reload, and runs it on the next.
     const isInBrowser = older.some(({ host }) => host !== 'process' && host !== 'durable-object');
-    const advice = isInBrowser ? 'Reload every tab of this ring twice.' : 'Update all nodes.';
+    const advice = isInBrowser ? 'Reload every tab of this ring.' : 'Update all nodes.';
     const subject = `${listOf(older.map(({ name }) => name))} ${older.length > 1 ? 'run' : 'runs'}`;
     return `${subject} an older release, and cannot connect to the other nodes. ${advice}`;
   }
