@@ -207,8 +207,8 @@ pub mod types {
         protocol::config::ConfigError,
         protocol::message::{
             Admin, Asks, Beat, Beats, Branch, BranchHash, Branches, BurialStep, Chunk, Compared,
-            Different, Durability, Hashes, Identity, Keys, Newcomer, Notice, Origin, Replica,
-            Replication, Suspicion, Wanted,
+            Control, Different, Durability, Hashes, Identity, Keys, Newcomer, Notice, Origin,
+            PartialChunk, Passes, Replica, Replication, Suspicion, Wanted,
         },
         settings::json::Json,
         sim::counters::Counters,

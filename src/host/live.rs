@@ -39,10 +39,10 @@ use crate::host::keeping::Keeping;
 use crate::host::scan::Scans;
 use crate::host::start::{BadStart, Founding, Start, check_zone};
 use crate::host::trace::Trace;
-use crate::node::{Node, NodeView, PartialChunk};
+use crate::node::{Node, NodeView};
 use crate::protocol::config::Config;
 use crate::protocol::message::{
-    Admin, ClientReply, Input, Message, Notice, Origin, Outbox, Recovered, Write,
+    Admin, Control, Input, Message, Notice, Outbox, PartialChunk, Recovered, Write,
 };
 use crate::wire::fullness::Fullness;
 use crate::wire::journal;
@@ -204,11 +204,10 @@ impl Host {
         let was_member = view.member(me).is_some();
         let mut actors = ActorNumbers::default();
         stored.writes().for_each(|write| actors.add(&write));
-        let recovered = Recovered { stored: stored.clone(), view, seeds: Rc::new([]) };
+        let recovered = Recovered { stored: stored.clone(), ..Recovered::empty(view) };
         let config =
             Config { balance_zones: true, reap_after: None, ..Config::clone(&start.config) };
-        let mut node = Node::new(me, config.into(), recovered, seed);
-        node.set_full_nodes(&[]);
+        let node = Node::new(me, config.into(), recovered, seed);
         let mut host = Host {
             me,
             ring,
@@ -244,6 +243,7 @@ impl Host {
             start,
         };
         host.keeping.set_modes(journal::stored_modes(journal));
+        host.control(now, Control::FullNodes(Vec::new()));
         host.outbox.writes.extend(founded.map(Write::View));
         host.give(now, Input::Wakeup);
         if !was_member && host.start.founding == Founding::Found {
@@ -314,7 +314,8 @@ impl Host {
 
     /// The moment that [`Host::next_wakeup`] named has come.
     pub fn wake(&mut self, now: Now) {
-        if self.node.is_due(now.monotonic) {
+        self.control(now, Control::PruneDeadlines);
+        if self.next_wakeup().is_some_and(|at| at <= now.monotonic) {
             self.give(now, Input::Wakeup);
             self.resend_removal_messages(now.monotonic);
             self.survey_former_members(now);
@@ -370,7 +371,7 @@ impl Host {
     fn give(&mut self, now: Now, input: Input) {
         self.expire_conflicts(now);
         self.update_fullness(now);
-        self.share_full_nodes();
+        self.share_full_nodes(now);
         self.handle(now, input);
         self.undo_removal(now);
         self.bound_floors(now);
@@ -382,9 +383,8 @@ impl Host {
     fn bound_floors(&mut self, now: Now) {
         let Start { config, kept_bytes_max, .. } = &self.start;
         if self.keeping.has_floors(config.limits.floors_max, kept_bytes_max / 4) {
-            self.node.forget_floors(&mut self.outbox);
             self.keeping.forget_floors();
-            self.empty_outbox(now);
+            self.handle(now, Input::Admin(Admin::ForgetFloors));
         }
     }
 
@@ -395,10 +395,16 @@ impl Host {
         }
         self.gossip.on_input(&input);
         self.node.handle(now, input, &mut self.outbox);
-        if let Some(PartialChunk { sender, request, refused }) = self.node.take_partial_chunk() {
+        if let Some((sender, PartialChunk { request, refused })) = self.outbox.partial_chunk.take()
+        {
             self.send_refusal(sender, RefusalMessage::PartialChunk { request, refused });
         }
         self.empty_outbox(now);
+    }
+
+    /// A control input has no output, so there is nothing to trace, store or send.
+    fn control(&mut self, now: Now, control: Control) {
+        self.node.handle(now, Input::Control(control), &mut self.outbox);
     }
 
     fn empty_outbox(&mut self, now: Now) {
@@ -414,9 +420,6 @@ impl Host {
             self.keeping.apply(write, &mut self.writes);
         }
         let mut leaving = Leaving::default();
-        for &ClientReply { client, request, .. } in &out.replies {
-            self.node.forget_deadline(Origin::Client { client, request });
-        }
         leaving.replies.append(&mut out.replies);
         for (to, message) in out.sends.drain(..) {
             let mut bytes = Vec::new();

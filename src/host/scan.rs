@@ -12,7 +12,7 @@ use crate::base::time::{Instant, Span};
 use crate::data::limits;
 use crate::data::merkle::record_hash;
 use crate::data::version::Record;
-use crate::node::{Node, NodeView};
+use crate::node::NodeView;
 use crate::wire::refusal::PagePart;
 use crate::wire::scan::LocalPage;
 
@@ -178,8 +178,7 @@ impl Scan {
 }
 
 /// Returns the node's first records after a key. One that exceeds the limits has a page to itself.
-pub(super) fn local_page(source: &Node, after: Option<&Key>, limit: u32) -> LocalPage {
-    let node = source.view();
+pub(super) fn local_page(node: NodeView<'_>, after: Option<&Key>, limit: u32) -> LocalPage {
     let (store, mut window) = (node.store(), Window::new(limit));
     for records in store.partitions().filter_map(|partition| store.partition(partition)) {
         window.extend(records.after(after));
@@ -190,7 +189,7 @@ pub(super) fn local_page(source: &Node, after: Option<&Key>, limit: u32) -> Loca
     let (mut records, mut bytes, mut has_more) = (Vec::new(), 0, window.has_more);
     for (key, record) in window.records {
         bytes += key.bytes().len() + record.bytes();
-        bytes += if source.fits(&record) { 0 } else { PAGE_BYTES_MAX };
+        bytes += if node.fits(&record) { 0 } else { PAGE_BYTES_MAX };
         if bytes > PAGE_BYTES_MAX && !records.is_empty() {
             has_more = true;
             break;
@@ -203,11 +202,10 @@ pub(super) fn local_page(source: &Node, after: Option<&Key>, limit: u32) -> Loca
 
 /// Splits a page whose record exceeds the limits into the replica and the hints that it consists
 /// of. Returns no parts if the page can be sent whole.
-pub(super) fn parts_of(source: &Node, page: &LocalPage) -> Vec<PagePart> {
-    let Some((key, whole)) = page.records.first().filter(|(_, record)| !source.fits(record)) else {
+pub(super) fn parts_of(node: NodeView<'_>, page: &LocalPage) -> Vec<PagePart> {
+    let Some((key, whole)) = page.records.first().filter(|(_, record)| !node.fits(record)) else {
         return Vec::new();
     };
-    let node = source.view();
     let replica = node.store().get(node.ring().partition_of(key.position()), key);
     let records: Vec<&Record> = replica.into_iter().chain(node.hints().of_key(key)).collect();
     let (hash, count) = (record_hash(key, whole), records.len() as u32);

@@ -11,7 +11,7 @@
 //!      │◀──────────── Mended ─│
 //! ```
 
-use crate::base::id::{NodeId, PartitionId, RequestId};
+use crate::base::id::{NodeId, RequestId};
 use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::Instant;
 use crate::data::merkle::Trees;
@@ -107,9 +107,10 @@ impl Node {
         }
     }
 
-    /// Returns the hash of a branch of a partition's Merkle tree. Branch 0 is the root.
-    pub(crate) fn merkle_hash(&mut self, partition: PartitionId, branch: usize) -> u64 {
-        self.anti_entropy.trees.hash(partition, self.store.partition(partition), branch)
+    pub(super) fn refresh_trees(&mut self) {
+        for partition in self.store.partitions() {
+            self.anti_entropy.trees.hash(partition, self.store.partition(partition), 0);
+        }
     }
 
     fn entropy_bounds(&mut self, now: Instant, with: NodeId) -> Bounds {

@@ -5,7 +5,7 @@ use std::mem;
 
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
-use crate::node::Node;
+use crate::node::{Node, NodeView};
 use crate::protocol::message::Outbox;
 
 /// The time between two rounds of introductions.
@@ -44,16 +44,6 @@ impl Arrival {
 }
 
 impl Node {
-    /// Tells a new node that all members know that it is up, as at the start of a simulation.
-    pub(crate) fn skip_greetings(&mut self) {
-        self.arrival = Arrival::new(false);
-    }
-
-    /// Returns the members that are not suspected, but have not responded since the start.
-    pub(crate) fn unheard(&self) -> Vec<NodeId> {
-        self.arrival.unheard.iter().copied().filter(|&node| !self.is_suspected(node)).collect()
-    }
-
     #[inline]
     pub(super) fn greet_if_due(&mut self, now: Instant, out: &mut Outbox) {
         if now >= self.arrival.next_round {
@@ -74,8 +64,18 @@ impl Node {
         }
         self.arrival.next_round = now + INTERVAL;
         let just_linked = mem::take(&mut self.arrival.just_linked);
-        for node in self.unheard().into_iter().filter(|node| !just_linked.contains(node)) {
+        for node in
+            self.view().unheard_members().into_iter().filter(|node| !just_linked.contains(node))
+        {
             self.introduce(node, out);
         }
+    }
+}
+
+impl NodeView<'_> {
+    /// Returns the members that are not suspected, but have not responded since the start.
+    pub(crate) fn unheard_members(&self) -> Vec<NodeId> {
+        let unheard = self.node().arrival.unheard.iter().copied();
+        unheard.filter(|&node| !self.is_suspected(node)).collect()
     }
 }

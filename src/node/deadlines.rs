@@ -5,17 +5,16 @@
 
 use crate::base::time::Instant;
 use crate::node::Node;
-use crate::protocol::message::Origin;
+use crate::protocol::message::{ClientReply, Origin};
 
 impl Node {
-    /// Lets the request that is about to come from `origin` run until `deadline`. The caller must
-    /// call [`Node::forget_deadline`] when it has the reply.
-    pub(crate) fn extend_deadline(&mut self, origin: Origin, deadline: Instant) {
-        self.extended_deadlines.push((origin, deadline));
-    }
-
-    pub(crate) fn forget_deadline(&mut self, origin: Origin) {
-        self.extended_deadlines.retain(|&(other, _)| other != origin);
+    /// Forgets the deadlines of the requests that have these replies.
+    #[inline(never)]
+    pub(super) fn forget_deadlines(&mut self, replies: &[ClientReply]) {
+        for &ClientReply { client, request, .. } in replies {
+            let origin = Origin::Client { client, request };
+            self.extended_deadlines.retain(|&(other, _)| other != origin);
+        }
     }
 
     pub(super) fn extended_deadline(&self, origin: Origin) -> Option<Instant> {

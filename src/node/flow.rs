@@ -28,8 +28,7 @@ pub(super) struct Flow {
 }
 
 impl Node {
-    /// Tells the node which members report that they are full. It may be one of them.
-    pub(crate) fn set_full_nodes(&mut self, full: &[NodeId]) {
+    pub(super) fn set_full_nodes(&mut self, full: &[NodeId]) {
         self.flow.knows_full_nodes = true;
         for &node in full {
             self.flow.links.to(node);
@@ -37,11 +36,6 @@ impl Node {
         for (peer, link) in &mut self.flow.links.0 {
             link.set_full(full.contains(peer));
         }
-    }
-
-    /// Tells the node that a member may now accept a key that it has refused.
-    pub(crate) fn on_refusal_withdrawn(&mut self, by: NodeId) {
-        self.flow.links.to(by).end_backoff();
     }
 
     /// Returns when a task gives up a step by itself. Under flow control it is told when to.

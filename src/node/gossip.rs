@@ -49,7 +49,7 @@ impl Node {
     /// Like [`Node::introduce`], over a new link. A node that starts gets a link to every member,
     /// so the digest has only the heartbeats of the link's two ends. With all of them, each pair
     /// would reconcile the whole ring in three further messages.
-    pub(crate) fn introduce_on_link(&mut self, to: NodeId, out: &mut Outbox) {
+    pub(super) fn introduce_on_link(&mut self, to: NodeId, out: &mut Outbox) {
         if self.is_fellow_member(to) {
             // From its own heartbeat, a node that has lost its disk learns its last incarnation.
             let age = self.membership.known_age(to);

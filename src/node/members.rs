@@ -51,6 +51,8 @@ impl Node {
                 let after = with_address(self.membership.view(), self.id, address);
                 self.decide(now, after, out);
             }
+            Admin::Abandon(places) => self.abandon(now, &places, out),
+            Admin::ForgetFloors => self.forget_floors(out),
             Admin::Leave { node } => {
                 let view = self.membership.view().clone();
                 let has_others = view.joined().any(|other| other.node != node);

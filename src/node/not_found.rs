@@ -28,8 +28,8 @@ use std::collections::VecDeque;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
 use crate::data::version::Record;
-use crate::node::Node;
 use crate::node::quorum::refuse;
+use crate::node::{Node, NodeView};
 use crate::protocol::coordinator::get::GetOp;
 use crate::protocol::coordinator::table::{Kind, Running};
 use crate::protocol::message::{FailureReason, Message, Origin, Outbox, Replica, Suspicion};
@@ -143,12 +143,6 @@ impl Node {
         }
     }
 
-    /// Returns the replicas that may have the key of a read that has just timed out.
-    pub(crate) fn silent_replicas(&self, origin: Origin) -> &[NodeId] {
-        let failure = self.slow_reads.failures.iter().find(|(other, _)| *other == origin);
-        failure.map_or(&[], |(_, nodes)| nodes)
-    }
-
     /// Notes a slow link, if a large response has missed the request timeout.
     pub(super) fn note_response_size(
         &mut self,
@@ -180,5 +174,13 @@ impl Node {
             Running { kind: Kind::Get(op), .. } => Some(op),
             _ => None,
         }
+    }
+}
+
+impl<'n> NodeView<'n> {
+    /// Returns the replicas that may have the key of a read that has just timed out.
+    pub(crate) fn silent_replicas(&self, origin: Origin) -> &'n [NodeId] {
+        let failure = self.node().slow_reads.failures.iter().find(|(other, _)| *other == origin);
+        failure.map_or(&[], |(_, nodes)| nodes)
     }
 }

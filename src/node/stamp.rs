@@ -93,9 +93,7 @@ impl Node {
         records.map(|held| highest_counter(held, self.identity.actor)).max().unwrap_or(0)
     }
 
-    /// Goes on as a new actor, which has used no counter and so needs no floor. The caller may drop
-    /// the floors from the disk once the new identity is there.
-    pub fn forget_floors(&mut self, out: &mut Outbox) {
+    pub(super) fn forget_floors(&mut self, out: &mut Outbox) {
         self.identity.actor = new_actor(self.id, &mut self.rng);
         self.floors = Default::default();
         self.save_identity(out);

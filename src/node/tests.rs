@@ -7,8 +7,9 @@ use crate::base::time::{Span, WallTime};
 use crate::data::version::{Clock, Content, Record, Siblings, Version, Versioning};
 use crate::data::view::View;
 use crate::protocol::config::FORWARD_HOPS_MAX;
+use crate::protocol::config::Limits;
 use crate::protocol::config::{Profile, ReadRepair};
-use crate::protocol::message::{Admin, Asks, ClientReply, FailureReason, Put, Reply};
+use crate::protocol::message::{Admin, Asks, ClientReply, Control, FailureReason, Put, Reply};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -56,6 +57,14 @@ impl Bench {
         self.out.clear();
         let now = Now { monotonic: self.now, wall: WallTime(0) };
         self.node.handle(now, input, &mut self.out);
+    }
+
+    fn control(&mut self, control: Control) {
+        self.input(Input::Control(control));
+    }
+
+    fn limit_siblings(&mut self, siblings_max: usize) {
+        self.control(Control::Limits(Limits { siblings_max, ..*self.node.view().limits() }.into()));
     }
 
     fn receive(&mut self, from: NodeId, message: Message) {

@@ -19,17 +19,12 @@ pub(super) struct Timers {
 
 impl Node {
     /// When the node next wants a [`Wakeup`](crate::Input::Wakeup): the earliest of all its
-    /// deadlines. When that comes, ask [`Node::is_due`]: the request that set it may have ended.
+    /// deadlines. The request that set it may have ended: see
+    /// [`PruneDeadlines`](crate::types::Control::PruneDeadlines).
     pub fn next_wakeup(&self) -> Option<Instant> {
         debug_assert_eq!(self.next_round, self.earliest_round(), "a call has changed a deadline");
         let request = self.requests.next_deadline();
         Some(request.map_or(self.next_round, |request| request.min(self.next_round)))
-    }
-
-    /// Whether the node wants a [`Wakeup`](crate::Input::Wakeup) now.
-    pub fn is_due(&mut self, now: Instant) -> bool {
-        self.requests.drop_idle_deadlines();
-        self.next_wakeup().is_some_and(|at| at <= now)
     }
 
     /// Of everything that a node does by itself.

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::base::blob::Key;
-use crate::base::id::NodeId;
+use crate::base::id::{NodeId, PartitionId};
 use crate::base::time::{Instant, Span};
 use crate::data::merkle::Trees;
 use crate::data::ring::Ring;
@@ -12,6 +12,7 @@ use crate::data::store::{HintStore, Store};
 use crate::data::view::View;
 use crate::node::Node;
 use crate::protocol::admission::Admission;
+use crate::protocol::config::Limits;
 use crate::protocol::message::{Identity, Suspicion};
 
 /// Read-only access to a node's state.
@@ -32,6 +33,10 @@ impl<'n> NodeView<'n> {
 
     pub fn identity(&self) -> Identity {
         self.node.identity
+    }
+
+    pub fn limits(&self) -> &'n Limits {
+        &self.node.config.limits
     }
 
     pub fn ring(&self) -> &'n Ring {
@@ -132,6 +137,13 @@ impl<'n> NodeView<'n> {
     #[doc(hidden)]
     pub fn trees(&self) -> &'n Trees {
         &self.node.anti_entropy.trees
+    }
+
+    /// Returns a function from a partition and a branch to its Merkle hash. Branch 0 is the root.
+    /// It brings outdated trees up to date in a copy, which shares the others with the node.
+    pub(crate) fn merkle_hashes(&self) -> impl FnMut(PartitionId, usize) -> u64 + use<'n> {
+        let (mut trees, store) = (self.trees().clone(), self.store());
+        move |partition, branch| trees.hash(partition, store.partition(partition), branch)
     }
 
     /// The highest own counter remembered for a key without a record.

@@ -6,7 +6,7 @@ use std::fmt;
 
 use crate::base::time::Span;
 use crate::data::limits;
-use crate::data::version::{Clock, Versioning};
+use crate::data::version::{Clock, Siblings, Versioning};
 
 /// Settings that every node of a ring shares. Fields are public to read; build with
 /// [`Config::checked`].
@@ -169,6 +169,8 @@ pub struct Limits {
     pub due_max: usize,
     /// Tombstones of which what is older is refused; one more is not agreed to.
     pub graves_max: usize,
+    /// Siblings of a key. No record holds more than [`Siblings::COUNT_MAX`], whatever this is.
+    pub siblings_max: usize,
     /// Bytes of a key.
     pub key_bytes_max: usize,
     /// Bytes of a value with its metadata.
@@ -206,6 +208,7 @@ impl Default for Limits {
             burials_max: 16,
             due_max: 16,
             graves_max: 1_000_000,
+            siblings_max: Siblings::COUNT_MAX,
             key_bytes_max: limits::KEY_BYTES_MAX,
             value_bytes_max: limits::VALUE_BYTES_MAX,
         }
@@ -334,6 +337,7 @@ impl Limits {
             ("burials_max", self.burials_max),
             ("due_max", self.due_max),
             ("graves_max", self.graves_max),
+            ("siblings_max", self.siblings_max),
             ("key_bytes_max", self.key_bytes_max),
             ("value_bytes_max", self.value_bytes_max),
         ] {

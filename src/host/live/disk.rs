@@ -3,7 +3,7 @@
 use super::Host;
 use crate::base::time::Now;
 use crate::host::commit::Append;
-use crate::protocol::message::Input;
+use crate::protocol::message::{Control, Input};
 use crate::wire::fullness::Fullness;
 use crate::wire::journal::Format;
 
@@ -19,7 +19,6 @@ impl Host {
         if !self.commit.is_under_way() {
             self.scrub.on_durable(self.keeping.journal_bytes());
         }
-        self.node.set_read_only(self.commit.is_suspended());
     }
 
     /// Returns the next batch to make durable, unless one is under way.
@@ -55,7 +54,6 @@ impl Host {
             return false;
         }
         self.commit.suspend();
-        self.node.set_read_only(true);
         self.update_fullness(now);
         self.publish_refusals(now.monotonic);
         true
@@ -64,6 +62,7 @@ impl Host {
     /// Tells the node when it has run out of room, or has room again.
     pub(super) fn update_fullness(&mut self, now: Now) {
         let (was_full, limit) = (self.is_full(), self.start.kept_bytes_max);
+        let was_read_only = self.fullness == Some(Fullness::NoSpace);
         let deleting_helps = self.keeping.is_half_freeable();
         self.fullness = if self.commit.is_suspended() {
             Some(Fullness::NoSpace)
@@ -73,6 +72,9 @@ impl Host {
             let mib = u32::try_from(limit.div_ceil(1 << 20)).unwrap_or(u32::MAX);
             (self.keeping.held_bytes() >= limit).then_some(Fullness::Limit { mib, deleting_helps })
         };
+        if self.commit.is_suspended() != was_read_only {
+            self.control(now, Control::ReadOnly(!was_read_only));
+        }
         if self.is_full() != was_full {
             self.handle(now, Input::Disk { is_full: !was_full });
         }

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet, VecDeque};
 use super::Host;
 use crate::base::id::{NodeId, PartitionId};
 use crate::base::time::{Instant, Now, Span};
-use crate::protocol::message::Input;
+use crate::protocol::message::{Admin, Input};
 use crate::wire::removal::{Abandoned, RemovalMessage};
 use crate::wire::scan::ScanMessage;
 
@@ -122,9 +122,8 @@ impl Host {
             let lost = ring.homes(partition).iter().copied().filter(is_lost);
             places.extend(lost.map(|node| (partition, node)));
         }
-        self.node.abandon(now.monotonic, &places, &mut self.outbox);
-        self.give(now, Input::Wakeup);
         let nodes = BTreeSet::from_iter(places.iter().map(|&(_, node)| node)).into_iter().collect();
+        self.give(now, Input::Admin(Admin::Abandon(places)));
         let abandoned = Abandoned { removed, nodes, partitions: partitions.len() as u32 };
         let own = self.me;
         for &to in survey.responses.keys().filter(|&&to| to != own) {

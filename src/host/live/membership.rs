@@ -8,8 +8,7 @@ use crate::base::id::NodeId;
 use crate::base::time::{Instant, Now, Span};
 use crate::data::view::{View, WEIGHT_ONE};
 use crate::host::founders::{Founder, founding_view};
-use crate::node::Passes;
-use crate::protocol::message::{Admin, Asks, Input, Message, Newcomer};
+use crate::protocol::message::{Admin, Asks, Input, Message, Newcomer, Passes};
 use crate::wire;
 
 /// The least time between two rounds of asking the former members for their views.
@@ -39,14 +38,13 @@ impl Host {
     /// Greets a node to which there is a new link, without waiting for a gossip round.
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
     pub(crate) fn on_linked(&mut self, now: Now, node: NodeId) {
-        self.node.introduce_on_link(node, &mut self.outbox);
-        self.empty_outbox(now);
-        self.exchange_reports(node);
+        self.handle(now, Input::Linked { node });
+        self.exchange_reports(now, node);
     }
 
-    /// See [`crate::Node::unheard`].
+    /// Returns the members that are not suspected, but have not responded since the start.
     pub(crate) fn unheard(&self) -> Vec<NodeId> {
-        self.node.unheard()
+        self.view().unheard_members()
     }
 
     /// Asks to be taken into the ring through a node that can be reached, until it is a member.
@@ -70,10 +68,10 @@ impl Host {
             && self.view().membership().sole_founder().is_some()
     }
 
-    /// See [`crate::Node::take_passes`].
+    /// Returns the passes since the last call, for a checker. The first call begins to record them.
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
     pub(crate) fn take_passes(&mut self) -> Vec<Passes> {
-        self.node.take_passes()
+        self.outbox.passes.replace(Vec::new()).unwrap_or_default()
     }
 
     /// Takes a member out of the ring. Its partitions move once a replica can send them.

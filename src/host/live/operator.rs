@@ -67,8 +67,8 @@ impl Host {
     pub(super) fn on_scan_message(&mut self, from: NodeId, message: ScanMessage) {
         match message {
             ScanMessage::Request { scan, after, limit } => {
-                let page = local_page(&self.node, after.as_ref(), limit);
-                let parts = parts_of(&self.node, &page);
+                let page = local_page(self.view(), after.as_ref(), limit);
+                let parts = parts_of(self.view(), &page);
                 if parts.is_empty() || from == self.me {
                     return self.send_scan(from, ScanMessage::Response { scan, page });
                 }

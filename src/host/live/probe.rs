@@ -3,9 +3,10 @@
 use super::Host;
 use crate::base::blob::Key;
 use crate::base::id::PartitionId;
+use crate::base::time::Now;
 use crate::data::merkle::{BRANCHES, LeafSet, below, hangs_on};
 use crate::data::version::Record;
-use crate::protocol::message::{Notice, Suspicion};
+use crate::protocol::message::{Control, Notice, Suspicion};
 use crate::wire::probe::{
     Finding, Layout, NodeState, Probe, Repairs, Response, Role, Root, StoredCopy,
 };
@@ -63,7 +64,7 @@ pub(super) fn count_repair(repairs: &mut Repairs, notice: &Notice) {
 impl Host {
     /// Responds from the node's memory. The driver must hold the response back until
     /// [`Host::is_durable`] is true of the present [`Host::commit_mark`].
-    pub(crate) fn probe(&mut self, probe: &Probe) -> Response {
+    pub(crate) fn probe(&mut self, now: Now, probe: &Probe) -> Response {
         let finding = match probe {
             Probe::Layout => Finding::Layout(Layout {
                 view: self.view().membership().clone(),
@@ -71,7 +72,10 @@ impl Host {
                 has_anti_entropy: self.start.config.anti_entropy,
             }),
             Probe::State => Finding::State(self.probed_state()),
-            Probe::Roots => Finding::Roots(self.roots()),
+            Probe::Roots => {
+                self.control(now, Control::RefreshTrees);
+                Finding::Roots(self.roots())
+            }
             Probe::Children(branches) => Finding::Children(self.children(branches)),
             Probe::Leaves(leaves) => list(leaves, |list, entry| self.list_leaves(list, entry)),
             Probe::Keys(keys) => list(keys, |list, key| self.list_key(list, key)),
@@ -101,34 +105,35 @@ impl Host {
             keys: store.len() as u32,
             deleted: store.deleted() as u32,
             strays: strays.filter_map(|it| store.partition(it)).map(|it| it.len() as u32).sum(),
-            is_full: self.is_full() || store.len() >= self.node.records_max(),
+            is_full: self.is_full() || store.len() >= node.limits().records_max,
             is_refilling: node.is_refilling(),
             suspects: suspects.chain(self.unheard().into_iter().map(|it| (it, false))).collect(),
-            refused: self.node.refused_keys().take(REFUSED_MAX).cloned().collect(),
+            refused: node.refused_keys().take(REFUSED_MAX).cloned().collect(),
             hint_counts: hints.targets().map(|(target, it)| (target, it.len() as u32)).collect(),
             hints: list.copies,
             repairs: self.repairs,
         }
     }
 
-    fn roots(&mut self) -> Vec<Root> {
+    fn roots(&self) -> Vec<Root> {
         let store = self.view().store();
         let sizes = store.partitions().filter_map(|it| Some((it, store.partition(it)?.len())));
-        let sizes: Vec<_> = sizes.filter(|&(_, keys)| keys > 0).collect();
+        let mut hash_of = self.view().merkle_hashes();
         let root = |(partition, keys)| Root {
             partition,
-            hash: self.node.merkle_hash(partition, 0),
+            hash: hash_of(partition, 0),
             keys: keys as u32,
-            deleted: self.view().store().deleted_in(partition) as u32,
+            deleted: store.deleted_in(partition) as u32,
         };
-        sizes.into_iter().map(root).collect()
+        sizes.filter(|&(_, keys)| keys > 0).map(root).collect()
     }
 
-    fn children(&mut self, branches: &[(PartitionId, u16)]) -> Vec<u64> {
+    fn children(&self, branches: &[(PartitionId, u16)]) -> Vec<u64> {
         let children = branches.iter().take(ENTRIES_MAX).flat_map(|&(partition, branch)| {
             below(usize::from(branch).min(BRANCHES)).map(move |child| (partition, child))
         });
-        children.map(|(partition, child)| self.node.merkle_hash(partition, child)).collect()
+        let mut hash_of = self.view().merkle_hashes();
+        children.map(|(partition, child)| hash_of(partition, child)).collect()
     }
 
     fn list_leaves(&self, list: &mut List, (partition, leaves): &(PartitionId, LeafSet)) -> bool {

@@ -8,6 +8,8 @@ use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Now, Span};
 use crate::host::commit::Leaving;
+use crate::protocol::config::Limits;
+use crate::protocol::message::{Control, PartialChunk};
 use crate::wire::TooLong;
 use crate::wire::fullness::Fullness;
 use crate::wire::refusal::{RefusalMessage, RefusalReport};
@@ -64,17 +66,17 @@ impl Host {
     }
 
     /// Tells the node which members are full, if that may have changed.
-    pub(super) fn share_full_nodes(&mut self) {
+    pub(super) fn share_full_nodes(&mut self, now: Now) {
         if self.reports.shared_revision != self.reports.revision {
             self.reports.shared_revision = self.reports.revision;
-            self.node.set_full_nodes(&self.full_nodes());
+            self.control(now, Control::FullNodes(self.full_nodes()));
         }
     }
 
     /// Returns the refused keys with the nodes that refuse them, and whether there are more.
     pub(crate) fn refused_keys(&self) -> (BTreeMap<&Key, Vec<NodeId>>, bool) {
         let mut keys: BTreeMap<&Key, Vec<NodeId>> =
-            self.node.refused_keys().map(|key| (key, vec![self.me])).collect();
+            self.view().refused_keys().map(|key| (key, vec![self.me])).collect();
         let mut has_more = false;
         for (&node, (_, report)) in &self.reports.received {
             report.keys.iter().for_each(|key| keys.entry(key).or_default().push(node));
@@ -83,14 +85,20 @@ impl Host {
         (keys, has_more)
     }
 
-    /// See [`crate::Node::set_limits`].
-    pub(crate) fn set_limits(&mut self, siblings: usize, records: usize, hints: usize) {
-        self.node.set_limits(siblings, records, hints);
+    /// Sets the most siblings of a key, and the most records and hints of the node.
+    pub(crate) fn set_limits(&mut self, now: Now, siblings: usize, records: usize, hints: usize) {
+        let limits = Limits {
+            siblings_max: siblings.max(1),
+            records_max: records.max(1),
+            hints_max: hints.max(1),
+            ..*self.view().limits()
+        };
+        self.control(now, Control::Limits(limits.into()));
     }
 
     /// Sends this node's report if that is due, and drops the expired reports of others.
     pub(super) fn publish_refusals(&mut self, now: Instant) {
-        let (own, reports) = ((self.fullness, self.node.refusal_revision()), &mut self.reports);
+        let (own, reports) = ((self.fullness, self.view().refusal_revision()), &mut self.reports);
         let count = reports.received.len();
         reports.received.retain(|_, (until, _)| now < *until);
         if own != reports.own || reports.received.len() < count {
@@ -114,7 +122,7 @@ impl Host {
     }
 
     fn own_report(&self) -> RefusalReport {
-        let keys = self.node.refused_keys();
+        let keys = self.view().refused_keys();
         let has_more = keys.len() > KEYS_MAX;
         let keys = keys.take(KEYS_MAX).cloned().collect();
         RefusalReport { is_full: self.is_full(), keys, has_more }
@@ -128,8 +136,8 @@ impl Host {
     }
 
     /// Starts again with a node that has connected, because it may have restarted.
-    pub(super) fn exchange_reports(&mut self, with: NodeId) {
-        self.set_report(with, None);
+    pub(super) fn exchange_reports(&mut self, now: Now, with: NodeId) {
+        self.set_report(now, with, None);
         self.reports.causes.remove(&with);
         let report = self.own_report();
         if report != RefusalReport::default() {
@@ -137,16 +145,18 @@ impl Host {
         }
     }
 
-    fn set_report(&mut self, from: NodeId, report: Option<(Instant, RefusalReport)>) {
+    fn set_report(&mut self, now: Now, from: NodeId, report: Option<(Instant, RefusalReport)>) {
         let Reports { received, revision, .. } = &mut self.reports;
         let before = received.remove(&from).map(|(_, report)| report);
         let has_changed = before.as_ref() != report.as_ref().map(|(_, report)| report);
         *revision = revision.wrapping_add(u32::from(has_changed));
-        let is_named = |key| report.as_ref().is_some_and(|(_, report)| report.keys.contains(key));
-        if before.as_ref().is_some_and(|before| !before.keys.iter().all(is_named)) {
-            self.node.on_refusal_withdrawn(from);
-        }
+        let is_named =
+            |key: &Key| report.as_ref().is_some_and(|(_, report)| report.keys.contains(key));
+        let has_withdrawn = before.is_some_and(|before| !before.keys.iter().all(is_named));
         received.extend(report.map(|report| (from, report)));
+        if has_withdrawn {
+            self.control(now, Control::RefusalWithdrawn { by: from });
+        }
     }
 
     pub(super) fn on_refusal_message(&mut self, now: Now, from: NodeId, message: RefusalMessage) {
@@ -154,11 +164,14 @@ impl Host {
             RefusalMessage::Report(mut report) => {
                 if from != self.me && self.view().membership().member(from).is_some() {
                     report.keys.truncate(KEYS_MAX);
-                    self.set_report(from, Some((now.monotonic + VALIDITY, report)));
+                    self.set_report(now, from, Some((now.monotonic + VALIDITY, report)));
                 }
             }
             RefusalMessage::PartialChunk { request, refused } => {
-                self.node.on_partial_chunk(from, request, refused);
+                self.control(
+                    now,
+                    Control::PartialChunk { from, chunk: PartialChunk { request, refused } },
+                );
             }
             RefusalMessage::PagePart { scan, part } => {
                 self.forced.on_response(scan, from, part.page.is_refilling);

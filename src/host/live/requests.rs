@@ -9,7 +9,9 @@ use crate::base::blob::Key;
 use crate::base::id::{ClientId, NodeId};
 use crate::base::time::{Now, Span};
 use crate::host::commit::Leaving;
-use crate::protocol::message::{ClientReply, Failure, FailureReason, Input, Op, Origin, Reply};
+use crate::protocol::message::{
+    ClientReply, Control, Failure, FailureReason, Input, Op, Origin, Reply,
+};
 
 /// The one client of a host is its driver; each operation is a request of its own.
 const DRIVER: ClientId = ClientId(0);
@@ -72,8 +74,8 @@ impl Host {
             }
             let ends_early = timeout > Span::ZERO && !matches!(op, Op::Put(_));
             if ends_early || timeout > self.start.config.request_timeout {
-                let origin = Origin::Client { client: DRIVER, request };
-                self.node.extend_deadline(origin, now.monotonic + timeout);
+                let at = now.monotonic + timeout;
+                self.control(now, Control::Deadline { client: DRIVER, request, at });
             }
             self.give(now, Input::Request { client: DRIVER, request, op });
         }
@@ -104,7 +106,7 @@ impl Host {
 
     /// Returns the replicas that may have the key of a read that has just timed out.
     pub(crate) fn silent_replicas(&self, request: u64) -> &[NodeId] {
-        self.node.silent_replicas(Origin::Client { client: DRIVER, request })
+        self.view().silent_replicas(Origin::Client { client: DRIVER, request })
     }
 
     pub(crate) fn replicas_of(&self, key: &Key) -> &[NodeId] {

@@ -92,18 +92,20 @@ fn a_read_fails_at_the_request_timeout_if_only_fallback_nodes_have_responded() {
         assert_eq!(read.replies, []);
         read.wake_at(1_000);
         assert_eq!(read.replies, [None], "R = {r}");
-        assert_eq!(read.bench.node.silent_replicas(ORIGIN), [B, C, D]);
+        assert_eq!(read.bench.node.view().silent_replicas(ORIGIN), [B, C, D]);
     }
 }
 
 #[test]
 fn a_read_with_an_extended_deadline_waits_exactly_that_long() {
     let mut bench = coordinator(Profile::Production);
-    bench.node.extend_deadline(ORIGIN, Instant::ZERO + Span::from_ms(2_500));
+    let at = Instant::ZERO + Span::from_ms(2_500);
+    bench.control(Control::Deadline { client: ClientId(0), request: 1, at });
     let mut read = SlowRead::at(bench, 2);
     [1_000, 2_000, 2_499].into_iter().for_each(|ms| read.wake_at(ms));
     assert_eq!(read.replies, []);
     read.wake_at(2_500);
+    assert!(read.bench.node.extended_deadlines.is_empty());
     assert_eq!(read.replies, [None]);
 }
 
@@ -241,7 +243,8 @@ fn not_found_needs_every_primary_that_was_asked_or_r_complete_ones_at_the_timeou
 #[test]
 fn a_read_decides_at_its_clients_timeout_if_that_is_shorter() {
     let mut bench = coordinator(Profile::Production);
-    bench.node.extend_deadline(ORIGIN, Instant::ZERO + Span::from_ms(300));
+    let at = Instant::ZERO + Span::from_ms(300);
+    bench.control(Control::Deadline { client: ClientId(0), request: 1, at });
     let mut read = SlowRead::at(bench, 2);
     read.respond(B, false);
     read.respond(C, false);

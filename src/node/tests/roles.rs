@@ -219,10 +219,12 @@ fn only_the_first_member_that_is_up_balances_an_uneven_ring() {
 }
 
 #[test]
-fn a_node_is_due_only_at_its_wakeup() {
+fn a_control_input_starts_no_work_even_when_a_round_is_due() {
     let mut bench = Bench::of(A);
-    let at = bench.node.next_wakeup().unwrap();
-    assert!(bench.node.is_due(at) && !bench.node.is_due(Instant(at.0 - 1)));
+    bench.now = bench.node.next_wakeup().unwrap();
+    bench.control(Control::PruneDeadlines);
+    assert!(bench.out.is_empty());
+    assert_eq!(bench.node.next_wakeup(), Some(bench.now));
 }
 
 #[test]

@@ -219,11 +219,11 @@ in_both_profiles! {
 
     fn a_stray_hint_is_stored_once_its_key_has_room(profile) {
         let (mut bench, key) = (node(profile, A, |_| {}), key_at(A));
-        bench.node.set_limits(1, 9, 9);
+        bench.limit_siblings(1);
         assert!(bench.node.store_own(&key, &version(1), &mut bench.out));
         assert!(bench.node.store_hint(D, &key, &version(2), &mut bench.out));
         bench.input(Input::Wakeup);
-        bench.node.set_limits(2, 9, 9);
+        bench.limit_siblings(2);
         bench.pass(1_000);
         bench.node.hints.get(D, &key).is_none()
     }
@@ -244,13 +244,13 @@ in_both_profiles! {
     fn a_receiver_names_the_keys_that_it_cannot_merge(profile) {
         let (mut bench, key) = (node(profile, D, |_| {}), key_at(A));
         assert!(accepts_offer(&mut bench));
-        bench.node.set_limits(1, 9, 9);
+        bench.limit_siblings(1);
         let range = bench.node.ring().range(bench.node.ring().partition_of(key.position()));
         for writer in [1, 2] {
             let records = Rc::new(vec![(key.clone(), version(writer))]);
             bench.receive(B, Message::Transfer { request: RequestId::default(), range, records });
         }
-        bench.node.take_partial_chunk().is_some_and(|chunk| chunk.refused == [key])
+        bench.out.partial_chunk.is_some_and(|(_, chunk)| chunk.refused == [key])
     }
 
     fn a_replica_passes_to_a_node_of_its_own_zone(profile) {

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::id::NodeId;
+use crate::base::id::{NodeId, PartitionId};
 
 /// What an administrator asks of a node. Explicit: no failure ever makes a node leave.
 #[derive(Clone, Debug)]
@@ -18,6 +18,12 @@ pub enum Admin {
     Leave { node: NodeId },
     /// The node that is asked now listens at this address.
     Advertise(Rc<str>),
+    /// Forces a removal: passes the places of these nodes on, without their records. The places of
+    /// one partition are adjacent.
+    Abandon(Vec<(PartitionId, NodeId)>),
+    /// The node continues as a new actor, which has used no counter and so needs no floors. The
+    /// driver may drop them from the disk together with storing the new identity.
+    ForgetFloors,
 }
 
 /// A node that is to join a ring.

@@ -160,11 +160,14 @@ pub struct Recovered {
     pub view: Rc<View>,
     /// Nodes known from outside (§4.8.2), which are gossiped with whether or not they are members.
     pub seeds: Rc<[NodeId]>,
+    /// Whether all members know that the node is up, as when a simulation begins. It then greets
+    /// none of them.
+    pub is_known_up: bool,
 }
 
 impl Recovered {
     /// What a node finds on an empty disk.
     pub fn empty(view: Rc<View>) -> Recovered {
-        Recovered { stored: Stored::default(), view, seeds: Rc::new([]) }
+        Recovered { stored: Stored::default(), view, seeds: Rc::new([]), is_known_up: false }
     }
 }

@@ -6,7 +6,7 @@ use crate::base::id::NodeId;
 use crate::base::rng::{Probability, Rng};
 use crate::base::time::Span;
 use crate::data::view::{Member, merged};
-use crate::protocol::message::{Admin, Input, Newcomer};
+use crate::protocol::message::{Admin, Control, Input, Newcomer};
 use crate::sim::disk::Health;
 use crate::sim::load::LoadPlan;
 use crate::sim::log::What;
@@ -115,10 +115,9 @@ impl Acts for World {
         for (place, load) in self.loads.all.iter_mut().enumerate() {
             load.rng = stream(&format!("load {place}"));
         }
-        for (place, machine) in self.machines.iter_mut().enumerate() {
-            if let Some(node) = &mut machine.node {
-                node.draw_anew(stream(&format!("node {place}")).next_u64());
-            }
+        for place in 0..self.machines.len() {
+            let seed = stream(&format!("node {place}")).next_u64();
+            self.control(NodeId(place as u32), Control::Reseed(seed));
         }
         // What starts later draws from it too.
         self.chance = chance.into();

@@ -5,7 +5,9 @@ use serde_json::{Value, json};
 use crate::api::health::HealthStatus;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
+use crate::protocol::config::Limits;
 use crate::protocol::config::Profile;
+use crate::protocol::message::Control;
 use crate::sim::machine::MachineState;
 use crate::sim::scenario::Scenario;
 use crate::sim::world::World;
@@ -71,7 +73,8 @@ fn a_transfer_goes_around_a_key_that_its_receiver_refuses() {
     for profile in PROFILES {
         let config = json!({ "profile": profile, "versioning": "dotted", "nodes": 2, "n": 1 });
         let mut world = world(config, script.clone(), 500.0);
-        world.machines[1].node.as_mut().unwrap().set_limits(1, 9, 9);
+        let limits = Limits { siblings_max: 1, ..world.setup.config.limits };
+        world.control(NodeId(1), Control::Limits(limits.into()));
         world.run_to_end();
         let ring = world.ring();
         let kept = ring.partitions().filter(|&it| ring.is_home(it, NodeId(0))).count();

@@ -8,7 +8,7 @@ use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::data::version::{Content, Version};
 use crate::host::check::{Absence, Check, Knowledge, Location};
-use crate::wasm::{said, to_js};
+use crate::wasm::{clock, said, to_js};
 use crate::wire::{self, probe};
 
 #[wasm_bindgen]
@@ -17,7 +17,7 @@ impl Peer {
     /// the present `commitMark`.
     pub fn probe(&mut self, text: &str) -> Result<String, JsError> {
         let question = probe::from_text(text).ok_or_else(|| said("the probe is invalid"))?;
-        Ok(probe::to_text(&self.host.probe(&question)))
+        Ok(probe::to_text(&self.host.probe(clock::now(), &question)))
     }
 
     /// Returns a number that stands for all writes so far.

@@ -40,7 +40,7 @@ impl Peer {
     /// Sets the most siblings of a key, and the most records and hints of the node, for tests.
     #[wasm_bindgen(js_name = setLimits, skip_typescript)]
     pub fn set_limits(&mut self, siblings: usize, records: usize, hints: usize) {
-        self.host.set_limits(siblings, records, hints);
+        self.host.set_limits(clock::now(), siblings, records, hints);
     }
 
     /// Makes a founder admit no node for so long, unless a member of an existing ring contacts it.

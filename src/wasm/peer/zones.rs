@@ -6,7 +6,7 @@ use super::Peer;
 use crate::base::id::NodeId;
 use crate::data::view::Home;
 use crate::host::founders::Founder;
-use crate::node::Passes;
+use crate::protocol::message::Passes;
 use crate::wasm::to_js;
 
 /// What a node has changed of one partition's replicas, and what it knew then.

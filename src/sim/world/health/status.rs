@@ -91,7 +91,7 @@ impl World {
         if machine.disk.health == Health::Full || view.store().len() >= records_max {
             outstanding.full.push(name());
         }
-        for key in running.refused_keys().take(REFUSED_MAX) {
+        for key in view.refused_keys().take(REFUSED_MAX) {
             let key = String::from_utf8_lossy(key.bytes()).into_owned();
             if outstanding.refused.len() < REFUSED_MAX && !outstanding.refused.contains(&key) {
                 outstanding.refused.push(key);
