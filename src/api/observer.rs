@@ -18,7 +18,7 @@ api! {
         /// Client requests since the node started.
         pub requests: u64,
         pub suspects: Vec<u32>,
-        /// Nodes with different wire versions do not connect. Up to 0.5.0, it is not reported.
+        /// Nodes with different wire versions do not connect.
         pub wire_version: u16,
         pub stranded: Option<Stranded>,
         pub view_digest: String,
@@ -106,7 +106,7 @@ api! {
         pub deleting_helps: bool,
     }
 
-    /// Why a node is full. Releases up to 0.7.0 do not say.
+    /// Why a node is full.
     #[serde(rename_all = "kebab-case")]
     pub enum FullCause {
         Limit,
@@ -220,7 +220,7 @@ api! {
             kind: EventKind,
             about: Option<u32>,
             source: Option<TracedMessage>,
-            /// How the node has learned a piece of news. Release 0.7 does not report it.
+            /// How the node has learned a piece of news.
             #[serde(skip_serializing_if = "Option::is_none")]
             by: Option<LearnedBy>,
         },

@@ -25,8 +25,7 @@ api! {
         pub is_tolerated: Option<bool>,
         pub relays: Vec<ZoneRelay>,
         pub misplaced: Vec<MisplacedNode>,
-        /// The running members whose links are unknown, as with release 0.9.0, or that reach
-        /// another only through a node outside the ring.
+        /// The running members that reach another only through a node outside the ring.
         pub unchecked: Vec<String>,
     }
 

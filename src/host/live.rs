@@ -41,16 +41,11 @@ use crate::host::start::{BadStart, Founding, Start, check_zone};
 use crate::host::trace::Trace;
 use crate::node::{Node, NodeView};
 use crate::protocol::config::Config;
-use crate::protocol::message::{
-    Admin, Control, Input, Message, Notice, Outbox, PartialChunk, Recovered, Write,
-};
-use crate::wire::fullness::Fullness;
+use crate::protocol::message::{Admin, Control, Input, Message, Notice, Outbox, Recovered, Write};
 use crate::wire::journal;
 use crate::wire::probe::Repairs;
-use crate::wire::refusal::RefusalMessage;
-use crate::wire::removal::RemovalMessage;
-use crate::wire::scan::ScanMessage;
-use crate::wire::{self, Frame, RingId};
+use crate::wire::refusal::Fullness;
+use crate::wire::{self, Body, Frame, RingId};
 
 /// One node of a real ring.
 #[derive(Debug)]
@@ -267,42 +262,9 @@ impl Host {
                 self.counts.for_others += 1;
             } else if self.commit.is_full() {
                 self.counts.overflowed += 1;
-            } else if let Some(scan) = ScanMessage::decode(body) {
-                match scan {
-                    Ok(message) => self.on_scan_message(header.from, message),
-                    Err(_) => self.counts.mangled += 1,
-                }
-            } else if let Some(removal) = RemovalMessage::decode(body) {
-                match removal {
-                    Ok(message) => self.on_removal_message(now, header.from, message),
-                    Err(_) => self.counts.mangled += 1,
-                }
-            } else if let Some(refusal) = RefusalMessage::decode(body) {
-                match refusal {
-                    Ok(message) => self.on_refusal_message(now, header.from, message),
-                    Err(_) => self.counts.mangled += 1,
-                }
-            } else if let Some(fullness) = Fullness::decode(body) {
-                match fullness {
-                    Ok(fullness) => self.on_fullness(header.from, fullness),
-                    Err(_) => self.counts.mangled += 1,
-                }
             } else {
                 match wire::decode_body(body) {
-                    Ok(Message::Join { .. }) if self.defers_joins(now) => self.counts.taken += 1,
-                    Ok(message) if header.from != self.me => {
-                        self.counts.taken += 1;
-                        self.note_sender(header.from);
-                        if let Message::View { view, .. } = &message {
-                            self.on_surveyed_view(now, header.from, view);
-                        }
-                        match self.screen_zones(header.from, message) {
-                            Some(message) => {
-                                self.give(now, Input::Receive { from: header.from, message });
-                            }
-                            None => self.empty_outbox(now),
-                        }
-                    }
+                    Ok(body) if header.from != self.me => self.dispatch(now, header.from, body),
                     _ => self.counts.mangled += 1,
                 }
             }
@@ -368,6 +330,40 @@ impl Host {
         self.notices.iter().filter(move |&&(number, ..)| number >= from)
     }
 
+    fn dispatch(&mut self, now: Now, from: NodeId, body: Body) {
+        match body {
+            Body::Node(message) => self.on_node_message(now, from, message),
+            Body::Scan(message) => self.on_scan_message(from, message),
+            Body::Removal(message) => self.on_removal_message(now, from, message),
+            Body::Refusals(report) => self.on_refusal_report(now, from, report),
+            Body::PartialChunk(chunk) => self.control(now, Control::PartialChunk { from, chunk }),
+        }
+    }
+
+    fn on_node_message(&mut self, now: Now, from: NodeId, message: Message) {
+        self.counts.taken += 1;
+        if matches!(message, Message::Join { .. }) && self.defers_joins(now) {
+            return;
+        }
+        self.note_sender(from);
+        if let Message::View { view, .. } = &message {
+            self.on_surveyed_view(now, from, view);
+        }
+        match self.screen_zones(from, message) {
+            Some(message) => self.give(now, Input::Receive { from, message }),
+            None => self.empty_outbox(now),
+        }
+    }
+
+    /// Sends a frame of the host's own, once all earlier writes are durable.
+    fn send(&mut self, to: NodeId, body: Body) {
+        let mut leaving = Leaving::default();
+        if leaving.push(&Frame { ring: self.ring, from: self.me, to, body }).is_err() {
+            self.counts.too_long += 1;
+        }
+        self.commit.call(&[], leaving);
+    }
+
     fn give(&mut self, now: Now, input: Input) {
         self.expire_conflicts(now);
         self.update_fullness(now);
@@ -395,9 +391,8 @@ impl Host {
         }
         self.gossip.on_input(&input);
         self.node.handle(now, input, &mut self.outbox);
-        if let Some((sender, PartialChunk { request, refused })) = self.outbox.partial_chunk.take()
-        {
-            self.send_refusal(sender, RefusalMessage::PartialChunk { request, refused });
+        if let Some((sender, chunk)) = self.outbox.partial_chunk.take() {
+            self.send(sender, Body::PartialChunk(chunk));
         }
         self.empty_outbox(now);
     }
@@ -422,13 +417,9 @@ impl Host {
         let mut leaving = Leaving::default();
         leaving.replies.append(&mut out.replies);
         for (to, message) in out.sends.drain(..) {
-            let mut bytes = Vec::new();
-            let frame = Frame { ring: self.ring, from: self.me, to, message };
-            match wire::encode(&frame, &mut bytes) {
-                Ok(()) => {
-                    self.counts.sent += 1;
-                    leaving.push_frame(to, bytes);
-                }
+            let frame = Frame { ring: self.ring, from: self.me, to, body: Body::Node(message) };
+            match leaving.push(&frame) {
+                Ok(()) => self.counts.sent += 1,
                 Err(_) => self.counts.too_long += 1,
             }
         }

@@ -6,15 +6,14 @@
 
 use crate::host::commit::Leaving;
 use crate::protocol::message::{Failure, FailureReason, Message, Reply};
-use crate::wire;
+use crate::wire::{self, Body};
 
 /// Drops the frames that promise a durable copy, and turns successful puts into timeouts.
 pub(super) fn without_promises(leaving: Leaving) -> Leaving {
     let mut kept = Leaving::default();
     for (to, frame) in leaving.frames {
-        // The hosts' own messages are no node's messages, and promise nothing.
-        let message = wire::decode_body(&frame[wire::HEADER_BYTES..]);
-        if !message.is_ok_and(|message| is_promise(&message)) {
+        let body = wire::decode_body(&frame[wire::HEADER_BYTES..]);
+        if !matches!(body, Ok(Body::Node(message)) if is_promise(&message)) {
             kept.push_frame(to, frame);
         }
     }

@@ -13,8 +13,7 @@ use crate::data::limits;
 use crate::data::merkle::record_hash;
 use crate::data::version::Record;
 use crate::node::NodeView;
-use crate::wire::refusal::PagePart;
-use crate::wire::scan::LocalPage;
+use crate::wire::scan::{LocalPage, PagePart};
 
 /// The most keys in a page.
 pub const PAGE_KEYS_MAX: u32 = limits::PAGE_KEYS_MAX;

@@ -189,7 +189,7 @@ pub(crate) fn describe_packet(packet: &[u8]) -> Vec<PacketMessage> {
     let mut rest = packet;
     while let Ok((header, body, after)) = wire::split(rest) {
         rest = after;
-        let Ok(decoded) = wire::decode_body(body) else { continue };
+        let Ok(wire::Body::Node(decoded)) = wire::decode_body(body) else { continue };
         let Some(exchange) = exchange_of(&decoded) else { continue };
         let hop = Hop::new(header.to, MessageKind::of(&decoded) as u8, &decoded);
         let exchange = exchange_name(exchange, header.from);

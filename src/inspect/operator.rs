@@ -9,7 +9,7 @@ use crate::describe::notice::Names;
 use crate::host::{Page, RemovalError, ScanError};
 use crate::inspect::failures::{cannot_connect, cut_off};
 use crate::inspect::peer::PeerView;
-use crate::wire::fullness::Fullness;
+use crate::wire::refusal::Fullness;
 
 impl PeerView<'_> {
     /// Returns the ring's settings and members, and whether this node can serve.
@@ -116,7 +116,7 @@ impl PeerView<'_> {
                 })
             }
             Membership::Member if self.host.is_full() => {
-                Some(match self.host.fullness_of(self.host.id()) {
+                Some(match self.host.fullness() {
                     Some(Fullness::Limit { mib, .. }) => {
                         format!("the node has reached its storage limit of {mib} MiB")
                     }

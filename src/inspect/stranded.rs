@@ -13,7 +13,7 @@ use crate::describe::notice::Names;
 use crate::describe::zones::zone_statuses;
 use crate::host::FailureCause;
 use crate::inspect::peer::PeerView;
-use crate::wire::fullness::Fullness;
+use crate::wire::refusal::Fullness;
 use crate::wire::{self, FORMAT_VERSION};
 
 impl PeerView<'_> {
@@ -59,28 +59,24 @@ impl PeerView<'_> {
     }
 
     pub(crate) fn refusals(&self) -> RingRefusals<'_> {
-        let full = self.host.full_nodes().into_iter();
         let (keys, has_more) = self.host.refused_keys();
         let keys = keys
             .iter()
             .map(|(key, nodes)| RefusedKey { key: Bytes(key.bytes()), nodes: self.names(nodes) });
         RingRefusals {
-            full: full.map(|id| self.full_node(id)).collect(),
+            full: self.host.fullnesses().map(|(id, cause)| self.full_node(id, cause)).collect(),
             keys: keys.collect(),
             has_more,
         }
     }
 
-    fn full_node(&self, id: NodeId) -> FullNode {
-        let (cause, limit_mib, deleting_helps) = match self.host.fullness_of(id) {
-            Some(Fullness::Limit { mib, deleting_helps }) => {
+    fn full_node(&self, id: NodeId, fullness: Fullness) -> FullNode {
+        let (cause, limit_mib, deleting_helps) = match fullness {
+            Fullness::Limit { mib, deleting_helps } => {
                 (FullCause::Limit, Some(mib), deleting_helps)
             }
-            Some(Fullness::LowSpace { deleting_helps }) => {
-                (FullCause::LowSpace, None, deleting_helps)
-            }
-            Some(Fullness::NoSpace) => (FullCause::NoSpace, None, false),
-            None => (FullCause::Unknown, None, false),
+            Fullness::LowSpace { deleting_helps } => (FullCause::LowSpace, None, deleting_helps),
+            Fullness::NoSpace => (FullCause::NoSpace, None, false),
         };
         FullNode { id: id.0, name: self.name(id), cause, limit_mib, deleting_helps }
     }

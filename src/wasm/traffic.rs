@@ -3,7 +3,7 @@
 use wasm_bindgen::prelude::*;
 
 use crate::describe::kind::{MessageKind, WORDS};
-use crate::wire;
+use crate::wire::{self, Body};
 
 /// `from, to, kind` of each frame, one after another, of at most so many; what cannot be read ends
 /// the list. The kinds are the page's numbers.
@@ -12,8 +12,9 @@ pub fn traffic_of(packet: &[u8], most: u32) -> Vec<u32> {
     let (mut rest, mut traffic) = (packet, Vec::new());
     for _ in 0..most {
         let Ok((frame, after)) = wire::decode(rest) else { break };
-        let kind = MessageKind::of(&frame.message) as u32;
-        traffic.extend([frame.from.0, frame.to.0, kind]);
+        if let Body::Node(message) = &frame.body {
+            traffic.extend([frame.from.0, frame.to.0, MessageKind::of(message) as u32]);
+        }
         rest = after;
     }
     traffic
@@ -42,7 +43,7 @@ mod tests {
                 ring: RingId::default(),
                 from: NodeId(1),
                 to: NodeId(to),
-                message: Message::Probe { request },
+                body: Body::Node(Message::Probe { request }),
             };
             wire::encode(&frame, &mut packet).expect("a probe is short");
         }

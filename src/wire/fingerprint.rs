@@ -2,9 +2,10 @@
 
 use std::rc::Rc;
 
-use super::refusal::{PagePart, RefusalMessage, RefusalReport};
+use super::frame::Body;
+use super::refusal::{Fullness, RefusalReport};
 use super::removal::{Abandoned, RemovalMessage};
-use super::scan::{LocalPage, ScanMessage};
+use super::scan::{LocalPage, PagePart, ScanMessage};
 use super::vectors::PACKETS;
 use super::{FORMAT_VERSION, HEADER_BYTES, Hello, RingId, decode_body};
 use crate::base::blob::Key;
@@ -12,13 +13,14 @@ use crate::base::digest::Digest;
 use crate::base::id::{NodeId, RequestId};
 use crate::data::partitioning::Partitioning;
 use crate::data::view::View;
+use crate::protocol::message::PartialChunk;
 
 /// The fingerprint of each version. Never edit the row of a version that has been released.
 const FINGERPRINTS: &[(u16, u64)] = &[(7, 0x8151_f991_0dc8_e5da), (8, 0x756d_418c_271f_64d4)];
 
 /// Returns the body of one message of every kind.
 fn samples() -> Vec<Vec<u8>> {
-    let (ring, node, round) = (RingId([1; 16]), NodeId(2), 3);
+    let (node, round) = (NodeId(2), 3);
     let view = Rc::new(View::blank(Partitioning::Equal { partitions: 1 }, 1));
     let removals = [
         RemovalMessage::Request { round },
@@ -35,33 +37,31 @@ fn samples() -> Vec<Vec<u8>> {
     let page = LocalPage { records: Vec::new(), has_more: true, view: 6, is_refilling: false };
     let keys = vec![Key::new(b"k")];
     let part = PagePart { hash: 9, index: 1, count: 2, page: page.clone() };
-    let refusals = [
-        RefusalMessage::Report(RefusalReport {
-            is_full: true,
-            keys: keys.clone(),
-            has_more: false,
-        }),
-        RefusalMessage::PartialChunk { request: RequestId { life: 1, sequence: 2 }, refused: keys },
-        RefusalMessage::PagePart { scan: 7, part },
-    ];
     let scans = [
         ScanMessage::Request { scan: 7, after: Some(Key::new(b"k")), limit: 8 },
         ScanMessage::Response { scan: 7, page },
+        ScanMessage::Part { scan: 7, part },
     ];
-    let of_hosts = removals.iter().map(|message| message.encode(ring, node, node));
-    let of_hosts = of_hosts.chain(scans.iter().map(|message| message.encode(ring, node, node)));
-    let of_hosts = of_hosts.chain(refusals.iter().map(|message| message.encode(ring, node, node)));
+    let causes = [
+        Fullness::Limit { mib: 512, deleting_helps: true },
+        Fullness::LowSpace { deleting_helps: false },
+        Fullness::NoSpace,
+    ];
+    let report =
+        |cause| RefusalReport { fullness: Some(cause), keys: keys.clone(), has_more: false };
+    let mut of_hosts = Vec::from(causes.map(report).map(Body::Refusals));
+    of_hosts.extend(removals.map(Body::Removal));
+    of_hosts.extend(scans.map(Body::Scan));
+    let request = RequestId { life: 1, sequence: 2 };
+    of_hosts.push(Body::PartialChunk(PartialChunk { request, refused: keys }));
+    let of_hosts = of_hosts.iter().map(|body| postcard::to_allocvec(body).unwrap());
     let of_nodes = PACKETS.iter().filter(|(name, _)| name.starts_with("good-"));
-    let frames = of_hosts.map(Result::unwrap).chain(of_nodes.map(|(_, frame)| frame.to_vec()));
-    frames.map(|frame| frame[HEADER_BYTES..].to_vec()).collect()
+    of_hosts.chain(of_nodes.map(|(_, frame)| frame[HEADER_BYTES..].to_vec())).collect()
 }
 
 /// Returns why a body is no message, if it is none.
 fn verdict(body: &[u8]) -> String {
-    let of_host = RemovalMessage::decode(body).map(Result::err);
-    let of_host = of_host.or_else(|| ScanMessage::decode(body).map(Result::err));
-    let of_host = of_host.or_else(|| RefusalMessage::decode(body).map(Result::err));
-    format!("{:?}", of_host.unwrap_or_else(|| decode_body(body).err()))
+    format!("{:?}", decode_body(body).err())
 }
 
 /// Digests the samples, and how the decoder responds when one byte changes. So a new variant of an

@@ -1,11 +1,16 @@
 //! A message on its way: who sends it to whom in which ring, and the message.
 
+use serde::{Deserialize, Serialize};
+
 use crate::base::digest::md5_of;
 use crate::base::id::NodeId;
 use crate::data::limits;
 use crate::data::version::Siblings;
-use crate::protocol::message::Message;
+use crate::protocol::message::{Message, PartialChunk};
 use crate::wire::body::{append, read};
+use crate::wire::refusal::RefusalReport;
+use crate::wire::removal::RemovalMessage;
+use crate::wire::scan::ScanMessage;
 use crate::wire::{DecodeError, FORMAT_VERSION, RingId, TooLong};
 
 /// A whole frame, header and body: a value of 1 MiB, its key, clocks and metadata, and some room.
@@ -24,7 +29,18 @@ pub struct Frame {
     pub ring: RingId,
     pub from: NodeId,
     pub to: NodeId,
-    pub message: Message,
+    pub body: Body,
+}
+
+/// What a frame carries. Only the first kind is a node's message; hosts exchange the others.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub enum Body {
+    Node(Message),
+    Scan(ScanMessage),
+    Removal(RemovalMessage),
+    Refusals(RefusalReport),
+    /// Precedes the negative response to a `Transfer`.
+    PartialChunk(PartialChunk),
 }
 
 /// What is known of a frame before its body is read.
@@ -41,17 +57,7 @@ pub struct Header {
 /// # Errors
 /// When it would be longer than [`FRAME_BYTES_MAX`]; the packet is then as it was.
 pub fn encode(frame: &Frame, into: &mut Vec<u8>) -> Result<(), TooLong> {
-    encode_body(frame.ring, frame.from, frame.to, &frame.message, into)
-}
-
-/// Appends a frame with any body.
-pub(super) fn encode_body(
-    ring: RingId,
-    from: NodeId,
-    to: NodeId,
-    body: &impl serde::Serialize,
-    into: &mut Vec<u8>,
-) -> Result<(), TooLong> {
+    let Frame { ring, from, to, body } = frame;
     let begun = into.len();
     into.extend_from_slice(&MAGIC);
     into.extend_from_slice(&FORMAT_VERSION.to_be_bytes());
@@ -114,11 +120,11 @@ pub fn split(bytes: &[u8]) -> Result<(Header, &[u8], &[u8]), DecodeError> {
     Ok((Header { ring, from, to, body_bytes }, body, left))
 }
 
-/// The message in a frame's body.
+/// Reads a frame's body.
 ///
 /// # Errors
-/// When it is none, or not as [`encode`] writes it.
-pub fn decode_body(body: &[u8]) -> Result<Message, DecodeError> {
+/// When it is invalid, or not as [`encode`] writes it.
+pub fn decode_body(body: &[u8]) -> Result<Body, DecodeError> {
     read(body)
 }
 
@@ -128,8 +134,7 @@ pub fn decode_body(body: &[u8]) -> Result<Message, DecodeError> {
 /// As [`split`] and [`decode_body`].
 pub fn decode(bytes: &[u8]) -> Result<(Frame, &[u8]), DecodeError> {
     let (Header { ring, from, to, .. }, body, rest) = split(bytes)?;
-    let message = decode_body(body)?;
-    Ok((Frame { ring, from, to, message }, rest))
+    Ok((Frame { ring, from, to, body: decode_body(body)? }, rest))
 }
 
 pub(super) fn array<const N: usize>(bytes: &[u8]) -> [u8; N] {
@@ -147,7 +152,12 @@ mod tests {
     fn frame(sequence: u32) -> Frame {
         let request = RequestId { life: 7, sequence };
         let message = Message::Fetch { request, key: Key::new(b"cart:ann"), stands_in_for: None };
-        Frame { ring: RingId([9; 16]), from: NodeId(1), to: NodeId(u32::MAX), message }
+        Frame {
+            ring: RingId([9; 16]),
+            from: NodeId(1),
+            to: NodeId(u32::MAX),
+            body: Body::Node(message),
+        }
     }
 
     fn packet() -> Vec<u8> {
@@ -194,7 +204,10 @@ mod tests {
         let request = RequestId::default();
         let key = Key::new(&vec![0; FRAME_BYTES_MAX]);
         let message = Message::Fetch { request, key, stands_in_for: None };
-        assert_eq!(encode(&Frame { message, ..frame(3) }, &mut packet), Err(TooLong));
+        assert_eq!(
+            encode(&Frame { body: Body::Node(message), ..frame(3) }, &mut packet),
+            Err(TooLong)
+        );
         assert_eq!(packet, before);
     }
 }

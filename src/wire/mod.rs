@@ -3,7 +3,7 @@
 //! ```text
 //!   packet = frame frame …      frame = header (38 bytes, fixed width) body (postcard)
 //!
-//!   magic  version  ring id  from  to   body length  check │ Message
+//!   magic  version  ring id  from  to   body length  check │ Body
 //!   DYNF   u16      16       u32   u32  u32          4     │
 //! ```
 //!
@@ -17,15 +17,14 @@ mod error;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod fingerprint;
 mod frame;
-pub(crate) mod fullness;
 mod handshake;
 mod hello;
 pub mod journal;
 mod names;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 pub(crate) mod probe;
-pub(crate) mod refusal;
-pub(crate) mod removal;
+pub mod refusal;
+pub mod removal;
 pub mod scan;
 #[cfg(test)]
 mod vectors;
@@ -34,7 +33,7 @@ pub use body::{decode_write, encode_write};
 pub use context::{CONTEXT_TEXT_MAX, ContextError, context_from_text, context_to_text};
 pub use error::{DecodeError, TooLong};
 pub use frame::{
-    FRAME_BYTES_MAX, Frame, HEADER_BYTES, Header, decode, decode_body, encode, seal, split,
+    Body, FRAME_BYTES_MAX, Frame, HEADER_BYTES, Header, decode, decode_body, encode, seal, split,
 };
 pub use handshake::{Handshake, HandshakeError, Nonce};
 pub use hello::{HELLO_BYTES_MAX, Hello};

@@ -6,14 +6,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::id::NodeId;
 use crate::data::view::View;
-use crate::wire::{DecodeError, RingId, TooLong, body, frame};
-
-/// The first byte of a removal frame's body. No node message or scan message begins with it.
-const TAG: u8 = 0x7e;
 
 /// A request for permission to remove members, or a response to it.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) enum RemovalMessage {
+pub enum RemovalMessage {
     Request {
         round: u32,
     },
@@ -43,23 +39,10 @@ pub(crate) enum RemovalMessage {
 
 /// What a forced removal has given up.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
-pub(crate) struct Abandoned {
+pub struct Abandoned {
     /// The node whose removal was forced.
     pub removed: NodeId,
     /// The leaving nodes that held the only complete replicas.
     pub nodes: Vec<NodeId>,
     pub partitions: u32,
-}
-
-impl RemovalMessage {
-    /// Returns the message as a frame, unless that would be too long.
-    pub fn encode(&self, ring: RingId, from: NodeId, to: NodeId) -> Result<Vec<u8>, TooLong> {
-        let mut bytes = Vec::new();
-        frame::encode_body(ring, from, to, &(TAG, self), &mut bytes).map(|()| bytes)
-    }
-
-    /// Reads a frame's body. Returns `None` if it is not a removal frame.
-    pub fn decode(bytes: &[u8]) -> Option<Result<RemovalMessage, DecodeError>> {
-        bytes.strip_prefix(&[TAG]).map(body::read)
-    }
 }

@@ -3,12 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use crate::base::blob::Key;
-use crate::base::id::NodeId;
 use crate::protocol::message::Chunk;
-use crate::wire::{DecodeError, RingId, TooLong, body, frame};
-
-/// The first byte of a scan frame's body. No node message begins with it.
-const TAG: u8 = 0x7f;
 
 /// A request for one page of a host's records, or the response.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
@@ -23,6 +18,10 @@ pub enum ScanMessage {
         scan: u32,
         page: LocalPage,
     },
+    Part {
+        scan: u32,
+        part: PagePart,
+    },
 }
 
 /// Consecutive records of one host, hinted replicas and tombstones included.
@@ -35,18 +34,12 @@ pub struct LocalPage {
     pub is_refilling: bool,
 }
 
-impl ScanMessage {
-    /// Returns the message as a frame.
-    ///
-    /// # Errors
-    /// When the frame would be too long.
-    pub fn encode(&self, ring: RingId, from: NodeId, to: NodeId) -> Result<Vec<u8>, TooLong> {
-        let mut bytes = Vec::new();
-        frame::encode_body(ring, from, to, &(TAG, self), &mut bytes).map(|()| bytes)
-    }
-
-    /// Reads a frame's body. Returns `None` if it is not a scan frame.
-    pub fn decode(bytes: &[u8]) -> Option<Result<ScanMessage, DecodeError>> {
-        bytes.strip_prefix(&[TAG]).map(body::read)
-    }
+/// A part of a response, for a key whose replica and hints do not fit in one record.
+#[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
+pub struct PagePart {
+    /// The hash of all parts together. A repeated request may get other parts.
+    pub hash: u64,
+    pub index: u32,
+    pub count: u32,
+    pub page: LocalPage,
 }

@@ -15,7 +15,8 @@ import { EDGE, press, shown as shopShows, withShop } from './shop.mjs';
 import { settingsOf, withVisit } from './visit.mjs';
 
 const HEADER_BYTES = 38;
-/** By the first byte of a frame's body. Refusals and the hosts' removals carry views too. */
+const [OF_NODE, OF_REMOVAL] = [0, 2];
+/** By the first byte of a node's message. Refusals carry views too, as do the hosts' removals. */
 const KINDS = {
   11: 'digest',
   12: 'news',
@@ -23,7 +24,6 @@ const KINDS = {
   15: 'probed',
   16: 'view',
   18: 'view',
-  126: 'view',
 };
 const SEEDS = [...Array(process.env.ALL_SEEDS ? 18 : 2).keys()];
 const ringOf = (seed) => ({
@@ -42,7 +42,8 @@ function* framesIn(packet) {
     const body = bytes.subarray(HEADER_BYTES, HEADER_BYTES + length);
     let at = 0;
     const varint = () => (body[at] < 128 ? body[at++] : body[at++] - 128 + 128 * varint());
-    const kind = KINDS[varint()];
+    const sort = varint();
+    const kind = sort === OF_NODE ? KINDS[varint()] : sort === OF_REMOVAL && 'view';
     if (kind === 'probed') Array.from({ length: 2 }, varint);
     const count = kind === 'probed' ? 1 : kind && kind !== 'view' ? varint() : 0;
     const beats = Array.from({ length: count }, () => [varint(), varint(), varint()]);

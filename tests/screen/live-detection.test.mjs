@@ -14,7 +14,7 @@ import { settingsOf, withVisit } from './visit.mjs';
 beforeAll(loadModule);
 
 const HEADER_BYTES = 38;
-/** By the first byte of a frame's body. */
+/** By the first byte of a node's message, which follows a 0. */
 const KINDS = { 3: 'store', 9: 'handoff', 11: 'digest' };
 /** The page polls the nodes, so a mark or a sentence may be out of date for this long. */
 const LAG_MS = 2_000;
@@ -25,7 +25,8 @@ function* framesIn(packet) {
   let bytes = Buffer.from(packet);
   while (bytes.toString('latin1', 0, 4) === 'DYNF') {
     const [from, to, length] = [22, 26, 30].map((at) => bytes.readUInt32BE(at));
-    yield { from, to, kind: KINDS[bytes[HEADER_BYTES]] };
+    const isOfNode = bytes[HEADER_BYTES] === 0;
+    yield { from, to, kind: isOfNode ? KINDS[bytes[HEADER_BYTES + 1]] : undefined };
     bytes = bytes.subarray(HEADER_BYTES + length);
   }
 }

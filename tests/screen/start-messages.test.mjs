@@ -33,7 +33,9 @@ const isOnCommonChannel = ({ channel }) => /^[^/]+\/discovery$/.test(channel);
 const isOfInvitedPair = ({ channel }) => /\/\d+\/\d+$/.test(channel);
 const isPacket = ({ bytes }) => Peer.sender(bytes) !== undefined;
 const beginsWithGossip = (post) =>
-  isPacket(post) && [DIGEST, NEWS, REST].includes(post.bytes[FRAME_HEADER_BYTES]);
+  isPacket(post) &&
+  post.bytes[FRAME_HEADER_BYTES] === 0 &&
+  [DIGEST, NEWS, REST].includes(post.bytes[FRAME_HEADER_BYTES + 1]);
 
 /** The workers wait for `start`, and then begin `gapMs` apart. */
 function withHeldStart(gapMs, act) {

@@ -60,7 +60,7 @@ struct Witness {
     first: NodeState,
     last: Option<NodeState>,
     damage: Option<JournalDamage>,
-    location: Option<Location>,
+    location: Location,
 }
 
 /// What the caller knows of a key.
@@ -146,7 +146,7 @@ impl Check {
         self.findings.insert(from, response.finding);
     }
 
-    /// Damage is reported beside a response, whose encoding release 0.6.0 must still read.
+    /// Records the journal damage that a node has reported with its response.
     pub fn on_damage(&mut self, node: NodeId, damage: JournalDamage) {
         if let Some(witness) = self.nodes.get_mut(&node) {
             witness.damage = Some(damage);

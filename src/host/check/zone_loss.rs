@@ -12,7 +12,7 @@ use crate::data::view::Member;
 const RELAYS_MAX: usize = 4;
 
 /// Where a node is, according to its host.
-#[derive(Debug)]
+#[derive(Debug, Default)]
 pub struct Location {
     /// The zone with which it was started, or an empty name.
     pub zone: String,
@@ -24,23 +24,19 @@ pub struct Location {
 type Located<'c> = (&'c Member, &'c Location);
 
 impl Check {
-    /// A location is reported beside a response. Releases up to 0.9.0 report none.
+    /// Records the location that a node has reported with its response.
     pub fn on_location(&mut self, node: NodeId, location: Location) {
         if let Some(witness) = self.nodes.get_mut(&node) {
-            witness.location = Some(location);
+            witness.location = location;
         }
     }
 
     /// `survives` says whether the replicas are complete, and spread over the zones.
     pub(super) fn zone_loss(&self, survives: Option<bool>) -> ZoneLoss {
-        let (mut located, mut unchecked) = (Vec::new(), Vec::new());
-        for member in self.layout().view.joined().filter(|it| self.is_present(it.node)) {
-            match &self.nodes[&member.node].location {
-                Some(location) => located.push((member, location)),
-                None => unchecked.push(member.node),
-            }
-        }
-        let mut relayed = Vec::new();
+        let present = self.layout().view.joined().filter(|it| self.is_present(it.node));
+        let located: Vec<Located> =
+            present.map(|it| (it, &self.nodes[&it.node].location)).collect();
+        let (mut relayed, mut unchecked) = (Vec::new(), Vec::new());
         for (at, &one) in located.iter().enumerate() {
             for &other in located[..at].iter().filter(|it| !one.1.links.contains(&it.0.node)) {
                 if one.1.sockets.iter().any(|&via| self.relays(via, other)) {

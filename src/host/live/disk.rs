@@ -4,8 +4,8 @@ use super::Host;
 use crate::base::time::Now;
 use crate::host::commit::Append;
 use crate::protocol::message::{Control, Input};
-use crate::wire::fullness::Fullness;
 use crate::wire::journal::Format;
+use crate::wire::refusal::Fullness;
 
 impl Host {
     /// Says whether the disk is nearly full. The node then refuses puts, and accepts deletes.

@@ -127,7 +127,7 @@ impl Host {
         let abandoned = Abandoned { removed, nodes, partitions: partitions.len() as u32 };
         let own = self.me;
         for &to in survey.responses.keys().filter(|&&to| to != own) {
-            self.send_removal(to, &RemovalMessage::Abandoned(abandoned.clone()));
+            self.send_removal(to, RemovalMessage::Abandoned(abandoned.clone()));
         }
         self.forced.report(abandoned);
     }

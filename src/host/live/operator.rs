@@ -3,10 +3,9 @@
 use super::Host;
 use crate::base::id::NodeId;
 use crate::base::time::Now;
-use crate::host::commit::Leaving;
 use crate::host::scan::{Page, ScanError, ScanQuery, local_page, parts_of};
 use crate::protocol::coordinator::quorum::{countable, first_healthy};
-use crate::wire::refusal::RefusalMessage;
+use crate::wire::Body;
 use crate::wire::scan::ScanMessage;
 
 impl Host {
@@ -73,12 +72,16 @@ impl Host {
                     return self.send_scan(from, ScanMessage::Response { scan, page });
                 }
                 for part in parts {
-                    self.send_refusal(from, RefusalMessage::PagePart { scan, part });
+                    self.send_scan(from, ScanMessage::Part { scan, part });
                 }
             }
             ScanMessage::Response { scan, page } => {
                 self.forced.on_response(scan, from, page.is_refilling);
                 self.scans.on_response(scan, from, page);
+            }
+            ScanMessage::Part { scan, part } => {
+                self.forced.on_response(scan, from, part.page.is_refilling);
+                self.scans.on_part(scan, from, part);
             }
         }
     }
@@ -87,11 +90,6 @@ impl Host {
         if to == self.me {
             return self.on_scan_message(to, message);
         }
-        let mut leaving = Leaving::default();
-        match message.encode(self.ring, self.me, to) {
-            Ok(frame) => leaving.push_frame(to, frame),
-            Err(_) => self.counts.too_long += 1,
-        }
-        self.commit.call(&[], leaving);
+        self.send(to, Body::Scan(message));
     }
 }

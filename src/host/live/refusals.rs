@@ -7,12 +7,10 @@ use super::Host;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Now, Span};
-use crate::host::commit::Leaving;
 use crate::protocol::config::Limits;
-use crate::protocol::message::{Control, PartialChunk};
-use crate::wire::TooLong;
-use crate::wire::fullness::Fullness;
-use crate::wire::refusal::{RefusalMessage, RefusalReport};
+use crate::protocol::message::Control;
+use crate::wire::Body;
+use crate::wire::refusal::{Fullness, RefusalReport};
 
 /// The most keys in a report.
 const KEYS_MAX: usize = 64;
@@ -27,8 +25,6 @@ const VALIDITY: Span = Span::from_ms(7_000);
 pub(super) struct Reports {
     /// The other nodes' reports, each with the time when it expires.
     received: BTreeMap<NodeId, (Instant, RefusalReport)>,
-    /// Why each of the other nodes was last full, if it has said so since it connected.
-    causes: BTreeMap<NodeId, Fullness>,
     /// Why this node was full, and its revision of refused keys, when it last looked.
     own: (Option<Fullness>, u32),
     pause_until: Instant,
@@ -49,20 +45,19 @@ impl Host {
 
     /// Returns the nodes that have no room for writes, this one included.
     pub(crate) fn full_nodes(&self) -> Vec<NodeId> {
-        let others = self.reports.received.iter().filter(|(_, (_, report))| report.is_full);
-        others.map(|(&node, _)| node).chain(self.is_full().then_some(self.me)).collect()
+        self.fullnesses().map(|(node, _)| node).collect()
     }
 
-    /// Returns why one of [`Host::full_nodes`] is full, unless its release does not say.
-    pub(crate) fn fullness_of(&self, node: NodeId) -> Option<Fullness> {
-        if node == self.me { self.fullness } else { self.reports.causes.get(&node).copied() }
+    /// Returns each of [`Host::full_nodes`], and why it is full.
+    pub(crate) fn fullnesses(&self) -> impl Iterator<Item = (NodeId, Fullness)> {
+        let others = self.reports.received.iter().map(|(&node, (_, it))| (node, it.fullness));
+        let all = others.chain([(self.me, self.fullness)]);
+        all.filter_map(|(node, fullness)| Some((node, fullness?)))
     }
 
-    pub(super) fn on_fullness(&mut self, from: NodeId, fullness: Fullness) {
-        let is_member = self.view().membership().member(from).is_some();
-        if is_member && self.reports.causes.insert(from, fullness) != Some(fullness) {
-            self.reports.revision = self.reports.revision.wrapping_add(1);
-        }
+    /// Returns why this node is full, if it is.
+    pub(crate) fn fullness(&self) -> Option<Fullness> {
+        self.fullness
     }
 
     /// Tells the node which members are full, if that may have changed.
@@ -117,7 +112,7 @@ impl Host {
         receivers.extend(self.view().membership().roster().nodes());
         receivers.remove(&self.me);
         for to in receivers {
-            self.send_report(to, report.clone());
+            self.send(to, Body::Refusals(report.clone()));
         }
     }
 
@@ -125,7 +120,7 @@ impl Host {
         let keys = self.view().refused_keys();
         let has_more = keys.len() > KEYS_MAX;
         let keys = keys.take(KEYS_MAX).cloned().collect();
-        RefusalReport { is_full: self.is_full(), keys, has_more }
+        RefusalReport { fullness: self.fullness, keys, has_more }
     }
 
     /// Includes a removed node that still sends messages in the next report.
@@ -138,10 +133,9 @@ impl Host {
     /// Starts again with a node that has connected, because it may have restarted.
     pub(super) fn exchange_reports(&mut self, now: Now, with: NodeId) {
         self.set_report(now, with, None);
-        self.reports.causes.remove(&with);
         let report = self.own_report();
         if report != RefusalReport::default() {
-            self.send_report(with, report);
+            self.send(with, Body::Refusals(report));
         }
     }
 
@@ -159,44 +153,10 @@ impl Host {
         }
     }
 
-    pub(super) fn on_refusal_message(&mut self, now: Now, from: NodeId, message: RefusalMessage) {
-        match message {
-            RefusalMessage::Report(mut report) => {
-                if from != self.me && self.view().membership().member(from).is_some() {
-                    report.keys.truncate(KEYS_MAX);
-                    self.set_report(now, from, Some((now.monotonic + VALIDITY, report)));
-                }
-            }
-            RefusalMessage::PartialChunk { request, refused } => {
-                self.control(
-                    now,
-                    Control::PartialChunk { from, chunk: PartialChunk { request, refused } },
-                );
-            }
-            RefusalMessage::PagePart { scan, part } => {
-                self.forced.on_response(scan, from, part.page.is_refilling);
-                self.scans.on_part(scan, from, part);
-            }
+    pub(super) fn on_refusal_report(&mut self, now: Now, from: NodeId, mut report: RefusalReport) {
+        if self.view().membership().member(from).is_some() {
+            report.keys.truncate(KEYS_MAX);
+            self.set_report(now, from, Some((now.monotonic + VALIDITY, report)));
         }
-    }
-
-    fn send_report(&mut self, to: NodeId, report: RefusalReport) {
-        if let Some(fullness) = self.fullness {
-            self.send_encoded(to, fullness.encode(self.ring, self.me, to));
-        }
-        self.send_refusal(to, RefusalMessage::Report(report));
-    }
-
-    pub(super) fn send_refusal(&mut self, to: NodeId, message: RefusalMessage) {
-        self.send_encoded(to, message.encode(self.ring, self.me, to));
-    }
-
-    fn send_encoded(&mut self, to: NodeId, frame: Result<Vec<u8>, TooLong>) {
-        let mut leaving = Leaving::default();
-        match frame {
-            Ok(frame) => leaving.push_frame(to, frame),
-            Err(_) => self.counts.too_long += 1,
-        }
-        self.commit.call(&[], leaving);
     }
 }

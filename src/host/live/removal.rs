@@ -15,8 +15,8 @@ use super::Host;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Now, Span};
 use crate::data::view::Status;
-use crate::host::commit::Leaving;
 use crate::protocol::message::{Asks, Input, Message};
+use crate::wire::Body;
 use crate::wire::removal::RemovalMessage;
 
 /// The most removals that one host has in progress.
@@ -166,7 +166,7 @@ impl Host {
                 if self.removals.deferred.len() < HOSTS_MAX {
                     self.removals.deferred.insert(from);
                 }
-                self.send_removal(from, &RemovalMessage::Defer { round });
+                self.send_removal(from, RemovalMessage::Defer { round });
             }
             RemovalMessage::Defer { round } if round == own_round => {
                 self.removals.add_rivals([from]);
@@ -183,7 +183,7 @@ impl Host {
                 self.give(now, Input::Receive { from, message });
                 self.removals.permitted.retain(|&host, &mut known| (host, known) != (from, round));
                 if is_removing && !self.removals.granted.contains(&from) {
-                    self.send_removal(from, &RemovalMessage::Request { round: own_round });
+                    self.send_removal(from, RemovalMessage::Request { round: own_round });
                 }
             }
             RemovalMessage::Abandoned(abandoned) => self.forced.report(abandoned),
@@ -202,7 +202,7 @@ impl Host {
         let mut permitted = std::mem::take(&mut self.removals.permitted);
         permitted.retain(|&host, _| !self.has_left(host));
         for (&to, &round) in &permitted {
-            self.send_removal(to, &RemovalMessage::Query { round });
+            self.send_removal(to, RemovalMessage::Query { round });
         }
         self.removals.permitted = permitted;
         if !self.removals.queue.is_empty() {
@@ -240,7 +240,7 @@ impl Host {
 
     fn request_permission(&mut self) {
         for to in self.silent_hosts() {
-            self.send_removal(to, &RemovalMessage::Request { round: self.removals.round });
+            self.send_removal(to, RemovalMessage::Request { round: self.removals.round });
         }
     }
 
@@ -251,20 +251,15 @@ impl Host {
         self.removals.permitted.insert(to, round);
         let view = self.view().membership().clone();
         let permitted = self.removals.permitted.keys().copied().collect();
-        self.send_removal(to, &RemovalMessage::Grant { round, view, permitted });
+        self.send_removal(to, RemovalMessage::Grant { round, view, permitted });
     }
 
     fn report_end(&mut self, to: NodeId, round: u32) {
         let view = self.view().membership().clone();
-        self.send_removal(to, &RemovalMessage::End { round, view });
+        self.send_removal(to, RemovalMessage::End { round, view });
     }
 
-    pub(super) fn send_removal(&mut self, to: NodeId, message: &RemovalMessage) {
-        let mut leaving = Leaving::default();
-        match message.encode(self.ring, self.me, to) {
-            Ok(frame) => leaving.push_frame(to, frame),
-            Err(_) => self.counts.too_long += 1,
-        }
-        self.commit.call(&[], leaving);
+    pub(super) fn send_removal(&mut self, to: NodeId, message: RemovalMessage) {
+        self.send(to, Body::Removal(message));
     }
 }

@@ -14,7 +14,10 @@ fn frames_between(ring: &mut Ring, from: usize, to: usize) -> Vec<Vec<u8>> {
 }
 
 fn message_in(frame: &[u8]) -> Message {
-    wire::decode(frame).expect("a valid frame").0.message
+    match wire::decode(frame).expect("a valid frame").0.body {
+        wire::Body::Node(message) => message,
+        other => panic!("{other:?} is no node's message"),
+    }
 }
 
 /// Links two hosts while the others stand still, and returns all that the two exchange.

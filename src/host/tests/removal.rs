@@ -2,8 +2,8 @@
 
 use super::*;
 use crate::data::view::View;
-use crate::wire::HEADER_BYTES;
 use crate::wire::removal::RemovalMessage;
+use crate::wire::{Body, Frame};
 
 fn remove(ring: &mut Ring, via: usize, node: usize) {
     let now = ring.clock();
@@ -189,7 +189,11 @@ impl Others {
 
     fn frame(&self, message: &RemovalMessage) -> Vec<u8> {
         let Start { ring, secret, .. } = options(self.me, Founding::Found);
-        message.encode(wire::RingId::of(&ring, &secret), id(self.other), id(self.me)).unwrap()
+        let (ring, body) = (wire::RingId::of(&ring, &secret), Body::Removal(message.clone()));
+        let mut packet = Vec::new();
+        wire::encode(&Frame { ring, from: id(self.other), to: id(self.me), body }, &mut packet)
+            .unwrap();
+        packet
     }
 
     fn send(&mut self, message: RemovalMessage) -> Vec<RemovalMessage> {
@@ -203,7 +207,11 @@ impl Others {
         self.ring.in_flight.clear();
         self.ring.run(1);
         let own = self.ring.in_flight.iter().filter(|(_, to, _)| *to == id(self.other));
-        own.filter_map(|(.., frame)| RemovalMessage::decode(&frame[HEADER_BYTES..])?.ok()).collect()
+        let removal = |frame: &[u8]| match wire::decode(frame).unwrap().0.body {
+            Body::Removal(message) => Some(message),
+            _ => None,
+        };
+        own.filter_map(|(.., frame)| removal(frame)).collect()
     }
 
     fn view(&mut self) -> Rc<View> {

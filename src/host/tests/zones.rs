@@ -85,9 +85,8 @@ fn a_join_that_would_mix_or_misspell_zones_is_refused_with_what_to_do() {
 }
 
 #[test]
-fn a_ring_with_zones_accepts_no_hello_of_a_release_without_them() {
+fn a_ring_with_zones_accepts_a_node_without_one_once_it_knows_of_them() {
     let mut ring = Ring::in_zones(&["West", "East"]);
-    // A node without a zone or a ring sends the hello of release 0.8.0.
     ring.start_in(2, "", Founding::Wait);
     ring.start_in(3, "", Founding::Wait);
     assert_eq!(ring.greet(0, 2), Err(Refused::OtherSettings));

@@ -14,7 +14,7 @@ use crate::describe::kind::MessageKind;
 use crate::protocol::message::{Message, Stored};
 use crate::sim::schedule::Envelope;
 use crate::sim::world::World;
-use crate::wire::{self, Frame, RingId, journal};
+use crate::wire::{self, Body, Frame, RingId, journal};
 
 /// The module that a page loads has no way to ask for this mode, and does not carry it.
 const IS_BUILT: bool = cfg!(any(test, not(target_arch = "wasm32")));
@@ -37,12 +37,15 @@ impl World {
         }
         packet.clear();
         let (ring, kind) = (RingId::default(), MessageKind::of(&message));
-        let sent = Frame { ring, from, to, message };
+        let sent = Frame { ring, from, to, body: Body::Node(message) };
         let read = wire::encode(&sent, packet)
             .map_err(|refusal| refusal.to_string())
             .and_then(|()| wire::decode(packet).map_err(|refusal| refusal.to_string()));
         match read {
-            Ok((read, [])) if read == sent => read.message,
+            Ok((read, [])) if read == sent => match read.body {
+                Body::Node(message) => message,
+                _ => unreachable!("it equals what was sent"),
+            },
             Ok((read, rest)) => panic!(
                 "the wire changes a {kind:?} from node {} to node {}: {} becomes {}, then {} bytes",
                 from.0,
@@ -72,7 +75,7 @@ impl World {
         }
         packet.clear();
         let Envelope { id, from, to, ref message, .. } = *envelope;
-        let sent = Frame { ring: RingId::default(), from, to, message: message.clone() };
+        let sent = Frame { ring: RingId::default(), from, to, body: Body::Node(message.clone()) };
         wire::encode(&sent, packet).expect("it was encoded when it was sent");
         // A stream of its own: what happens must be the same without paranoia.
         let mut rng = Rng::stream(&self.setup.seed, &format!("damaged bytes {id}"));

@@ -7,7 +7,7 @@
 use dynamo_playground::base::id::NodeId;
 use dynamo_playground::base::time::Span;
 use dynamo_playground::protocol::message::Input;
-use dynamo_playground::wire::{HEADER_BYTES, Header, decode_body, seal, split};
+use dynamo_playground::wire::{Body, HEADER_BYTES, Header, decode_body, seal, split};
 use libfuzzer_sys::fuzz_target;
 
 #[path = "../../rust/properties/told.rs"]
@@ -39,7 +39,7 @@ fuzz_target!(|packet: &[u8]| {
         let Ok((header, body, rest)) = split(left) else { break };
         left = rest;
         told.pass(Span::from_ms(u64::from(header.ring.0[0])));
-        if let Ok(message) = decode_body(body) {
+        if let Ok(Body::Node(message)) = decode_body(body) {
             let message = told.aimed(message);
             // Mostly somebody whom the node knows.
             let from = if header.from.0 < 1 << 16 { header.from.0 % 6 } else { header.from.0 };

@@ -10,7 +10,7 @@ use dynamo_playground::data::version::Siblings;
 use dynamo_playground::data::view::View;
 use dynamo_playground::protocol::message::{Asks, Beat, Beats, Message};
 use dynamo_playground::wire::{
-    FRAME_BYTES_MAX, Frame, HEADER_BYTES, RingId, decode, decode_write, encode, seal, split,
+    Body, FRAME_BYTES_MAX, Frame, HEADER_BYTES, RingId, decode, decode_write, encode, seal, split,
 };
 
 use super::{allocations, most_held};
@@ -26,7 +26,7 @@ const BASE: u64 = 1 << 10;
 const COMPUTED: u64 = 64;
 
 fn frame(message: Message) -> Frame {
-    Frame { ring: RingId::default(), from: NodeId(0), to: NodeId(1), message }
+    Frame { ring: RingId::default(), from: NodeId(0), to: NodeId(1), body: Body::Node(message) }
 }
 
 fn packet(message: Message) -> Vec<u8> {
@@ -35,18 +35,18 @@ fn packet(message: Message) -> Vec<u8> {
     packet
 }
 
-/// A frame with this for a body.
+/// A frame with these bytes for a node's message.
 fn packet_around(body: &[u8]) -> Vec<u8> {
     let mut packet = packet(Message::Probe { request: Default::default() });
-    packet.truncate(HEADER_BYTES);
+    packet.truncate(HEADER_BYTES + 1);
     packet.extend_from_slice(body);
     seal(&mut packet);
     packet
 }
 
-/// The first byte of such a message's body.
+/// The first byte of such a message.
 fn kind(message: Message) -> u8 {
-    packet(message)[HEADER_BYTES]
+    packet(message)[HEADER_BYTES + 1]
 }
 
 /// Messages of as much as a frame holds of the shortest things that can stand in it.
@@ -133,7 +133,7 @@ fn no_packet_takes_more_memory_than_its_bytes_allow() {
         let allowed = FACTOR * packet.len() as u64 + BASE;
         let held = most_held(|| _ = decode(&packet));
         assert!(held <= allowed, "{name}: {held} bytes held for {}", packet.len());
-        if let Some(body) = packet.get(HEADER_BYTES..) {
+        if let Some(body) = packet.get(HEADER_BYTES + 1..) {
             assert!(most_held(|| _ = decode_write(body)) <= allowed, "{name} as a write");
         }
     }

@@ -19,7 +19,7 @@ fn body() -> impl Strategy<Value = Vec<u8>> {
     let of = |message: &Message| {
         let mut packet = Vec::new();
         let (ring, from, to) = (RingId::default(), NodeId(0), OWN);
-        let frame = Frame { ring, from, to, message: message.clone() };
+        let frame = Frame { ring, from, to, body: wire::Body::Node(message.clone()) };
         wire::encode(&frame, &mut packet).expect("what is drawn is short");
         packet.split_off(HEADER_BYTES)
     };
@@ -60,7 +60,7 @@ proptest! {
         let mut told = Told::new(state);
         for (from, body, ms) in bodies {
             told.pass(Span::from_ms(ms));
-            if let Ok(message) = wire::decode_body(&body) {
+            if let Ok(wire::Body::Node(message)) = wire::decode_body(&body) {
                 let message = told.aimed(message);
                 told.tell(Input::Receive { from, message });
             }

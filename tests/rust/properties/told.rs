@@ -132,7 +132,8 @@ impl Told {
                 self.life = Some(life.life);
             }
             let mut packet = Vec::new();
-            let frame = Frame { ring: RingId::default(), from: OWN, to, message };
+            let frame =
+                Frame { ring: RingId::default(), from: OWN, to, body: wire::Body::Node(message) };
             wire::encode(&frame, &mut packet).expect("it says nothing that is too long");
             let (heard, rest) = wire::decode(&packet).expect("others can read what it says");
             assert!(heard == frame && rest.is_empty(), "others hear {heard:?} for {frame:?}");

@@ -6,7 +6,7 @@ use dynamo_playground::base::blob::Key;
 use dynamo_playground::base::id::NodeId;
 use dynamo_playground::protocol::message::Message;
 use dynamo_playground::wire::{
-    ContextError, DecodeError, Frame, HEADER_BYTES, Hello, RingId, context_from_text,
+    Body, ContextError, DecodeError, Frame, HEADER_BYTES, Hello, RingId, context_from_text,
     context_to_text, decode, decode_body, decode_write, encode, encode_write, seal, split,
 };
 use proptest::prelude::*;
@@ -20,7 +20,7 @@ fn frame() -> impl Strategy<Value = Frame> {
         ring: RingId(ring),
         from,
         to,
-        message,
+        body: Body::Node(message),
     })
 }
 
@@ -30,9 +30,12 @@ fn bytes_of(frame: &Frame) -> Vec<u8> {
     packet
 }
 
-/// How many kinds `read` knows: those of which one byte is the beginning of something.
-fn kinds<T>(read: impl Fn(&[u8]) -> Result<T, DecodeError>) -> BTreeSet<u8> {
-    let is_unknown = |kind: u8| matches!(read(&[kind]), Err(DecodeError::Mangled { at: 1 }));
+/// How many kinds `read` knows: the bytes after `prefix` that begin something.
+fn kinds<T>(prefix: &[u8], read: impl Fn(&[u8]) -> Result<T, DecodeError>) -> BTreeSet<u8> {
+    let is_unknown = |kind: u8| {
+        read(&[prefix, &[kind]].concat()).err()
+            == Some(DecodeError::Mangled { at: prefix.len() + 1 })
+    };
     (0..128).filter(|&kind| !is_unknown(kind)).collect()
 }
 
@@ -50,16 +53,16 @@ fn drawn_kinds<T: std::fmt::Debug>(
 fn every_kind_of_message_and_of_write_is_drawn() {
     let of = |message: &Message| {
         let (ring, from, to) = (RingId::default(), NodeId(0), NodeId(0));
-        let packet = bytes_of(&Frame { ring, from, to, message: message.clone() });
-        split(&packet).expect("it is whole").1[0]
+        let packet = bytes_of(&Frame { ring, from, to, body: Body::Node(message.clone()) });
+        split(&packet).expect("it is whole").1[1]
     };
-    assert_eq!(drawn_kinds(message(), of), kinds(decode_body));
+    assert_eq!(drawn_kinds(message(), of), kinds(&[0], decode_body));
     let drawn = drawn_kinds(write(), |write| {
         let mut bytes = Vec::new();
         encode_write(write, &mut bytes);
         bytes[0]
     });
-    assert_eq!(drawn, kinds(decode_write));
+    assert_eq!(drawn, kinds(&[], decode_write));
 }
 
 proptest! {
@@ -146,9 +149,9 @@ proptest! {
     ) {
         prop_assert!(decode(&bytes).is_err(), "they do not begin as a frame does");
         prop_assert!(Hello::decode(&bytes).is_err());
-        if let Ok(message) = decode_body(&bytes) {
+        if let Ok(body) = decode_body(&bytes) {
             let (ring, from, to) = (RingId::default(), NodeId(0), NodeId(0));
-            let packet = bytes_of(&Frame { ring, from, to, message });
+            let packet = bytes_of(&Frame { ring, from, to, body });
             prop_assert_eq!(split(&packet).expect("it is whole").1, &bytes);
         }
         if let Ok(write) = decode_write(&bytes) {
@@ -177,8 +180,9 @@ fn a_key_is_hashed_again_where_it_is_read() {
     let key = Key::new(b"cart:ann");
     let message =
         Message::Fetch { request: Default::default(), key: key.clone(), stands_in_for: None };
-    let packet = bytes_of(&Frame { ring, from, to, message });
-    let Ok((Frame { message: Message::Fetch { key: read, .. }, .. }, _)) = decode(&packet) else {
+    let packet = bytes_of(&Frame { ring, from, to, body: Body::Node(message) });
+    let Ok((Frame { body: Body::Node(Message::Fetch { key: read, .. }), .. }, _)) = decode(&packet)
+    else {
         panic!("a fetch was written")
     };
     assert_eq!(read.position(), key.position());

@@ -11,7 +11,7 @@ use std::path::{Path, PathBuf};
 use dynamo_playground::base::id::NodeId;
 use dynamo_playground::protocol::message::Message;
 use dynamo_playground::wire::{
-    FRAME_BYTES_MAX, Frame, HEADER_BYTES, RingId, decode, decode_body, encode, seal,
+    Body, FRAME_BYTES_MAX, Frame, HEADER_BYTES, RingId, decode, decode_body, encode, seal,
 };
 
 mod good;
@@ -24,7 +24,7 @@ fn folder() -> PathBuf {
 fn frame_of(message: Message) -> Vec<u8> {
     let mut packet = Vec::new();
     let (ring, from, to) = (RingId(*b"a ring's own id."), NodeId(1), NodeId(0xA1B2_C3D4));
-    encode(&Frame { ring, from, to, message }, &mut packet).expect("it is short");
+    encode(&Frame { ring, from, to, body: Body::Node(message) }, &mut packet).expect("it is short");
     packet
 }
 
@@ -35,6 +35,11 @@ fn frame_around(body: &[u8]) -> Vec<u8> {
     packet.extend_from_slice(body);
     seal(&mut packet);
     packet
+}
+
+/// A frame with these bytes for a node's message.
+fn message_frame(message: &[u8]) -> Vec<u8> {
+    frame_around(&[&[0], message].concat())
 }
 
 /// Every vector by its name.
@@ -80,12 +85,14 @@ fn the_vectors_in_the_folder_are_these_and_the_table_says_what_each_comes_to() {
 
 #[test]
 fn there_is_a_good_frame_of_every_kind_of_message() {
-    let mut kinds: Vec<u8> =
-        good::messages().into_iter().map(|(_, message)| frame_of(message)[HEADER_BYTES]).collect();
+    let mut kinds: Vec<u8> = good::messages()
+        .into_iter()
+        .map(|(_, message)| frame_of(message)[HEADER_BYTES + 1])
+        .collect();
     kinds.sort_unstable();
     assert!(kinds.iter().copied().eq(0..kinds.len() as u8), "each kind once: {kinds:?}");
-    let next = decode_body(&[kinds.len() as u8]);
-    assert_eq!(next.map_err(|refusal| refusal.to_string()), Err(verdict(&frame_around(&[99]))));
+    let next = decode_body(&[0, kinds.len() as u8]);
+    assert_eq!(next.map_err(|refusal| refusal.to_string()), Err(verdict(&message_frame(&[99]))));
 }
 
 #[test]

@@ -3,9 +3,9 @@
 use dynamo_playground::base::id::NodeId;
 use dynamo_playground::wire::{FORMAT_VERSION, FRAME_BYTES_MAX, HEADER_BYTES, Hello, RingId};
 
-use crate::{frame_around, frame_of, good};
+use crate::{frame_around, frame_of, good, message_frame};
 
-/// How a body begins that is a message of this kind.
+/// The first byte of a message of this kind.
 fn kind(name: &str) -> u8 {
     let at = good::messages().iter().position(|(other, _)| *other == name);
     at.expect("there is a good one of this kind") as u8
@@ -18,7 +18,7 @@ const REQUEST: [u8; 2] = [0, 0];
 const EMPTY: [u8; 3] = [0, 0, 0];
 
 fn body(name: &str, rest: &[&[u8]]) -> Vec<u8> {
-    frame_around(&[&[kind(name)], rest.concat().as_slice()].concat())
+    message_frame(&[&[kind(name)], rest.concat().as_slice()].concat())
 }
 
 /// A replica of the key `k` with these for its versions, each with a vector clock.
@@ -93,7 +93,7 @@ fn headers() -> Vec<(&'static str, Vec<u8>)> {
         ("version-to-come", with(4, &(FORMAT_VERSION + 1).to_be_bytes())),
         ("length-of-4-gib", with(length, &[0xff; 4])),
         ("length-one-too-long", with(length, &too_long.to_be_bytes())),
-        ("length-past-the-end", with(length, &4u32.to_be_bytes())),
+        ("length-past-the-end", with(length, &5u32.to_be_bytes())),
         ("check-of-another-frame", with(check, &[0; 4])),
         ("sender-with-a-bit-turned", with(sender, &[1])),
         ("body-with-a-bit-turned", with(HEADER_BYTES, &[good()[HEADER_BYTES] ^ 1])),
@@ -107,7 +107,7 @@ fn bodies() -> Vec<(&'static str, Vec<u8>)> {
         ("body-goes-on", body("good-taken", &[&REQUEST, &[0]])),
         ("body-of-an-unknown-kind", frame_around(&[120, 0, 0, 0])),
         ("number-padded", body("good-taken", &[&[0, 0x80, 0]])),
-        ("kind-padded", frame_around(&[kind("good-taken") | 0x80, 0, 0, 0])),
+        ("kind-padded", message_frame(&[kind("good-taken") | 0x80, 0, 0, 0])),
         ("number-of-33-bits", body("good-taken", &[&[0xff, 0xff, 0xff, 0xff, 0x1f, 0]])),
         ("bool-of-2", body("good-stored", &[&REQUEST, &[2]])),
         ("option-of-2", body("good-fetch", &[&REQUEST, b"\x01k", &[2]])),
