@@ -23,6 +23,7 @@ use crate::settings::word::words;
 pub struct Disk {
     pub stored: Stored,
     pub health: Health,
+    pub when_full: WhenFull,
     gathering: Box<Batch>,
     flushing: Box<Batch>,
     /// Memory for the next one.
@@ -31,6 +32,15 @@ pub struct Disk {
     done_at: Option<Instant>,
     /// What was durable when somebody last asked to keep it.
     backup: Option<Rc<Stored>>,
+}
+
+/// What else happens while a disk is full, as it may on a real host.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct WhenFull {
+    /// Its node refuses deletes too.
+    pub is_read_only: bool,
+    /// All nodes are told.
+    pub is_reported: bool,
 }
 
 /// How much longer a slow disk takes.

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::base::id::NodeId;
 use crate::base::time::Span;
-use crate::sim::disk::Health;
+use crate::sim::disk::{Health, WhenFull};
 use crate::sim::load::LoadPlan;
 use crate::sim::network::NetworkChange;
 use crate::sim::verbs::crash::DiskFate;
@@ -31,7 +31,7 @@ pub trait Acts {
     fn cut(&mut self, from: &[NodeId], to: &[NodeId], one_way: bool);
 
     /// Ends the network partitions that the command names.
-    fn reconnect(&mut self, command: &Reconnect);
+    fn reconnect(&mut self, command: &Reconnect, cause: u64);
 
     fn clog(&mut self, from: &[NodeId], to: &[NodeId], one_way: bool, lasts: Span);
 
@@ -45,7 +45,7 @@ pub trait Acts {
     fn crash(&mut self, id: NodeId, fate: DiskFate);
 
     /// From here on a node's disk does like this.
-    fn set_health(&mut self, id: NodeId, health: Health, cause: u64);
+    fn set_health(&mut self, id: NodeId, health: Health, when_full: WhenFull, cause: u64);
 
     /// Starts a crashed node again with what its disk holds. Others are left as they are.
     fn restart(&mut self, id: NodeId);

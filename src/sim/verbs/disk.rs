@@ -5,7 +5,7 @@ use crate::base::id::NodeId;
 use crate::settings::bad_input::BadInput;
 use crate::settings::form::object;
 use crate::settings::terms::Name;
-use crate::sim::disk::Health;
+use crate::sim::disk::{Health, WhenFull};
 use crate::sim::grammar::resolver::Resolver;
 use crate::sim::verbs::{Acts, Change, Named, Verb};
 
@@ -18,6 +18,10 @@ object! {
         /// serves reads but rejects writes. "failing": the node stops at its next flush, and
         /// restarts when the disk is well.
         is: Health,
+        /// If true, a full disk rejects deletes too. Default: false.
+        read_only: Option<bool> = default,
+        /// If true, all nodes learn that the disk is full, as real nodes do. Default: false.
+        reported: Option<bool> = default,
     }
 }
 
@@ -26,17 +30,26 @@ object! {
 pub struct Disk {
     pub node: NodeId,
     pub is: Health,
+    pub when_full: WhenFull,
 }
 
 impl Verb for Disk {
     type Form = DiskForm;
 
     fn read(form: &DiskForm, script: &Resolver<'_>) -> Result<Disk, BadInput> {
-        Ok(Disk { node: script.node("node", &form.node)?, is: form.is })
+        let when_full = WhenFull {
+            is_read_only: form.read_only.unwrap_or(false),
+            is_reported: form.reported.unwrap_or(false),
+        };
+        if form.is != Health::Full && when_full != WhenFull::default() {
+            let field = if when_full.is_read_only { "read_only" } else { "reported" };
+            return Err(BadInput::new(field, "true", "false, unless the disk is full"));
+        }
+        Ok(Disk { node: script.node("node", &form.node)?, is: form.is, when_full })
     }
 
     fn act(&self, world: &mut impl Acts, did: u64) {
-        world.set_health(self.node, self.is, did);
+        world.set_health(self.node, self.is, self.when_full, did);
     }
 
     fn tell(&self, ring: &impl Named) -> String {

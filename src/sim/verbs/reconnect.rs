@@ -14,12 +14,16 @@ object! {
         /// Ends only the cuts of which exactly these nodes were one side. A link that another cut
         /// covers stays cut.
         nodes: Option<Vec<Name>> = default,
+        /// If true, the first 100 nodes of each side greet those of the other at once, as real
+        /// nodes do over a new link. Default: false.
+        greet: Option<bool> = default,
     }
 }
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Reconnect {
     side: Option<Vec<NodeId>>,
+    pub greets: bool,
 }
 
 impl Reconnect {
@@ -43,11 +47,12 @@ impl Verb for Reconnect {
             return Err(BadInput::new("nodes", "an empty list", allowed));
         }
         let side = form.nodes.as_ref().map(|nodes| script.names.find_all(nodes)).transpose();
-        Ok(Reconnect { side: side.map_err(|error| error.under("nodes"))? })
+        let side = side.map_err(|error| error.under("nodes"))?;
+        Ok(Reconnect { side, greets: form.greet.unwrap_or(false) })
     }
 
-    fn act(&self, world: &mut impl Acts, _: u64) {
-        world.reconnect(self);
+    fn act(&self, world: &mut impl Acts, did: u64) {
+        world.reconnect(self, did);
     }
 
     fn tell(&self, ring: &impl Named) -> String {

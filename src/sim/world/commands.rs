@@ -7,7 +7,7 @@ use crate::base::rng::{Probability, Rng};
 use crate::base::time::Span;
 use crate::data::view::{Member, merged};
 use crate::protocol::message::{Admin, Control, Input, Newcomer};
-use crate::sim::disk::Health;
+use crate::sim::disk::{Health, WhenFull};
 use crate::sim::load::LoadPlan;
 use crate::sim::log::What;
 use crate::sim::machine::{Machine, MachineState};
@@ -88,11 +88,15 @@ impl Acts for World {
         self.choices.balancers.invalidate();
     }
 
-    fn reconnect(&mut self, command: &Reconnect) {
+    fn reconnect(&mut self, command: &Reconnect, cause: u64) {
+        let greetings = if command.greets { self.links_restored_by(command) } else { Vec::new() };
         if !self.links.reconnect(|from, to| command.ends(from, to)) {
             self.find_nothing("There is no such network partition, so nothing changes.".into());
         }
         self.choices.balancers.invalidate();
+        for (id, node) in greetings {
+            self.input(id, Input::Linked { node }, cause);
+        }
     }
 
     fn clog(&mut self, from: &[NodeId], to: &[NodeId], one_way: bool, lasts: Span) {
@@ -135,7 +139,8 @@ impl Acts for World {
         self.crash_disk(id, fate);
     }
 
-    fn set_health(&mut self, id: NodeId, health: Health, cause: u64) {
+    fn set_health(&mut self, id: NodeId, health: Health, when_full: WhenFull, cause: u64) {
+        self.set_when_full(id, when_full);
         let machine = &mut self.machines[id.index()];
         let was = std::mem::replace(&mut machine.disk.health, health);
         let is_full = health == Health::Full;
@@ -193,7 +198,7 @@ impl Acts for World {
         self.let_go();
         for index in 0..self.machines.len() {
             let id = NodeId(index as u32);
-            self.set_health(id, Health::Well, cause);
+            self.set_health(id, Health::Well, WhenFull::default(), cause);
             self.resume(id);
             self.restart(id);
             self.machines[index].slowness = 1.0;

@@ -2,7 +2,12 @@
 
 use crate::base::id::NodeId;
 use crate::protocol::message::{Control, Input, Outbox};
+use crate::sim::disk::WhenFull;
+use crate::sim::verbs::reconnect::Reconnect;
 use crate::sim::world::World;
+
+/// The most nodes on each side of a cut that greet the other side. Greetings grow quadratically.
+const GREETERS_MAX: usize = 100;
 
 impl World {
     /// Passes a control input to a node, if it runs. That takes no time and has no output, so it is
@@ -13,6 +18,45 @@ impl World {
         if let Some(node) = &mut machine.node {
             node.handle(now, Input::Control(control), &mut Outbox::default());
         }
+    }
+
+    /// Tells a node whether its disk is read-only, and all nodes whether it is reported full.
+    pub(super) fn set_when_full(&mut self, id: NodeId, when_full: WhenFull) {
+        let before = std::mem::replace(&mut self.machines[id.index()].disk.when_full, when_full);
+        self.control(id, Control::ReadOnly(when_full.is_read_only));
+        if when_full.is_reported != before.is_reported {
+            let mut full = self.full_nodes.take().unwrap_or_default();
+            full.retain(|&node| node != id);
+            full.extend(when_full.is_reported.then_some(id));
+            for index in 0..self.machines.len() {
+                self.control(NodeId(index as u32), Control::FullNodes(full.clone()));
+            }
+            self.full_nodes = Some(full);
+        }
+    }
+
+    /// Tells a node that has just started about the full disks.
+    pub(super) fn repeat_controls(&mut self, id: NodeId) {
+        self.control(id, Control::ReadOnly(self.machines[id.index()].disk.when_full.is_read_only));
+        if let Some(full) = self.full_nodes.clone() {
+            self.control(id, Control::FullNodes(full));
+        }
+    }
+
+    /// Returns both directions of the links across the cuts that a command ends.
+    pub(super) fn links_restored_by(&self, command: &Reconnect) -> Vec<(NodeId, NodeId)> {
+        let mut links = Vec::new();
+        for cut in self.links.cuts() {
+            let (from, to) = (Vec::from_iter(cut.from()), Vec::from_iter(cut.to()));
+            if command.ends(&from, &to) {
+                for &one in from.iter().take(GREETERS_MAX) {
+                    for &other in to.iter().take(GREETERS_MAX) {
+                        links.extend([(one, other), (other, one)]);
+                    }
+                }
+            }
+        }
+        links
     }
 
     /// Hosts send this just before the chunk's response. It takes effect only if that arrives.

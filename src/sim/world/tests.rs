@@ -134,3 +134,48 @@ fn in_the_papers_profile_a_zoned_partition_without_replicas_starts_again_empty()
     let config = json!({ "profile": "paper", "nodes": zoned_nodes(), "n": 1 });
     assert!(!world(config, script, 40e3).ring().is_moving());
 }
+
+#[test]
+fn a_read_only_disk_refuses_deletes_also_after_a_restart() {
+    let deleted = |read_only: bool| {
+        let script = json!([
+            { "at_ms": 100, "put": { "key": "k", "value": "v", "via": "A" } },
+            { "at_ms": 200, "disk": { "node": "A", "is": "full", "read_only": read_only } },
+            { "at_ms": 300, "crash": { "node": "A" } }, { "at_ms": 400, "restart": { "node": "A" } },
+            { "at_ms": 500, "get": { "as": "g", "key": "k", "via": "A" } },
+            { "at_ms": 600, "delete": { "key": "k", "context": "g", "via": "A" } },
+        ]);
+        let world = world(json!({ "nodes": 1, "n": 1 }), script, 900.0);
+        world.machines[0].node.as_ref().unwrap().view().store().deleted()
+    };
+    assert_eq!([false, true].map(deleted), [1, 0]);
+}
+
+#[test]
+fn nodes_that_know_of_a_full_disk_send_it_fewer_records() {
+    let sent = |reported: bool| {
+        let mut script = vec![
+            json!({ "at_ms": 0, "disk": { "node": "A", "is": "full", "reported": reported } }),
+        ];
+        let put = |nth| json!({ "at_ms": 100, "put": { "key": format!("k{nth}"), "value": "v", "via": "B" } });
+        script.extend((0..20).map(put));
+        let config =
+            json!({ "profile": "production", "nodes": 2, "n": 2, "anti_entropy_interval_ms": 100 });
+        world(config, script.into(), 20e3).counters().messages_delivered
+    };
+    assert!(sent(true) < sent(false), "{} and {}", sent(true), sent(false));
+}
+
+#[test]
+fn a_greeting_ends_a_suspicion_at_once() {
+    let is_suspected = |greet: bool| {
+        let script = json!([
+            { "at_ms": 100, "cut": { "from": ["A"], "to": ["B"] } },
+            { "at_ms": 20_000, "reconnect": { "greet": greet } },
+        ]);
+        let world =
+            world(json!({ "nodes": 2, "n": 1, "gossip_interval_ms": 5_000 }), script, 20_050.0);
+        world.machines[0].node.as_ref().unwrap().view().is_suspected(NodeId(1))
+    };
+    assert_eq!([false, true].map(is_suspected), [true, false]);
+}

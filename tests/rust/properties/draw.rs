@@ -170,6 +170,9 @@ fn admin() -> impl Strategy<Value = Admin> {
         newcomer().prop_map(Admin::Join),
         (node(), newcomer()).prop_map(|(via, newcomer)| Admin::JoinThrough { via, newcomer }),
         node().prop_map(|node| Admin::Leave { node }),
+        prop::collection::vec((number().prop_map(PartitionId), node()), 0..4)
+            .prop_map(Admin::Abandon),
+        Just(Admin::ForgetFloors),
     ]
 }
 
@@ -384,6 +387,7 @@ pub fn input() -> impl Strategy<Value = Input> {
             client: ClientId(0), request, op: Op::Put(put),
         }),
         1 => admin().prop_map(Input::Admin),
+        1 => node().prop_map(|node| Input::Linked { node }),
         1 => (any::<u64>(), key(), prop::option::of(number())).prop_map(|(request, key, r)| {
             Input::Request { client: ClientId(0), request, op: Op::Get { key, r } }
         }),

@@ -37,11 +37,12 @@ fn reports_futures_and_branches_run_a_reconnect() {
 }
 
 #[test]
-fn an_invalid_reconnect_says_where_it_is_wrong() {
+fn an_invalid_reconnect_or_disk_says_where_it_is_wrong() {
     for (entry, path) in [
         (r#""reconnect": { "nodes": [] }"#, "script[0].reconnect.nodes"),
         (r#""reconnect": { "nodes": ["A", "Z"] }"#, "script[0].reconnect.nodes[1]"),
         (r#""reconnect": { "node": "A" }"#, "script[0].reconnect.node"),
+        (r#""disk": { "node": "A", "is": "slow", "reported": true }"#, "script[0].disk.reported"),
         (r#""reconnect": {}, "heal": {}"#, "script[0]"),
         (
             r#""reconnect": { "nodes": ["D"] } }, { "at_ms": 9, "join": { "name": "D" }"#,
@@ -49,6 +50,14 @@ fn an_invalid_reconnect_says_where_it_is_wrong() {
         ),
     ] {
         assert_eq!(Scenario::from_json(&with(entry)).unwrap_err().path, path);
+    }
+}
+
+#[test]
+fn the_swarm_draws_the_inputs_of_real_hosts() {
+    let all: String = (0..60).map(|seed| draw::json(Profile::Production, seed)).collect();
+    for field in ["read_only", "reported", "greet"] {
+        assert!(all.contains(&format!(r#""{field}":true"#)), "{field}");
     }
 }
 

@@ -5,6 +5,7 @@
 use std::path::Path;
 
 mod circles;
+mod entrance;
 mod features;
 mod layers;
 mod paths;
@@ -38,6 +39,11 @@ fn every_use_line_points_downwards_as_the_architecture_page_says() {
 #[test]
 fn no_two_parts_of_the_simulation_import_each_other() {
     assert_none(circles::within("sim", &rust_sources()));
+}
+
+#[test]
+fn hosts_can_change_a_node_only_through_handle() {
+    assert_none(entrance::others(&rust_sources()));
 }
 
 /// The queries and bindings of real nodes. `host` is kept from `sim` by its layer.

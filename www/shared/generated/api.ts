@@ -301,7 +301,7 @@ export interface FrameCounts {
 }
 
 /**
- * Why a node is full. Releases up to 0.7.0 do not say.
+ * Why a node is full.
  */
 export type FullCause = "limit" | "low-space" | "no-space" | "unknown";
 
@@ -1158,7 +1158,7 @@ export interface NodeReport {
     requests: number;
     suspects: number[];
     /**
-     * Nodes with different wire versions do not connect. Up to 0.5.0, it is not reported.
+     * Nodes with different wire versions do not connect.
      */
     wire_version: number;
     stranded: Stranded | null;
@@ -2802,8 +2802,7 @@ export interface ZoneLoss {
     relays: ZoneRelay[];
     misplaced: MisplacedNode[];
     /**
-     * The running members whose links are unknown, as with release 0.9.0, or that reach
-     * another only through a node outside the ring.
+     * The running members that reach another only through a node outside the ring.
      */
     unchecked: string[];
 }

@@ -635,6 +635,14 @@ export interface DiskForm {
    * restarts when the disk is well.
    */
   is: 'well' | 'full' | 'failing' | 'slow';
+  /**
+   * If true, a full disk rejects deletes too. Default: false.
+   */
+  read_only?: boolean | null;
+  /**
+   * If true, all nodes learn that the disk is full, as real nodes do. Default: false.
+   */
+  reported?: boolean | null;
 }
 /**
  * Slows a node down.
@@ -854,6 +862,11 @@ export interface ReconnectForm {
    * covers stays cut.
    */
   nodes?: string[] | null;
+  /**
+   * If true, the first 100 nodes of each side greet those of the other at once, as real
+   * nodes do over a new link. Default: false.
+   */
+  greet?: boolean | null;
 }
 /**
  * Changes the rate of the latest `shop`. Its carts and shoppers stay the same.

@@ -5,6 +5,7 @@
 
 mod clients;
 mod faults;
+mod hosts;
 mod overload;
 mod reconnections;
 mod rush;
@@ -39,6 +40,9 @@ pub fn json(profile: Profile, seed: u64) -> String {
     }
     if let Some(script) = scenario["script"].as_array_mut() {
         add_reconnections(seed, script);
+        if profile == Profile::Production {
+            hosts::add_host_inputs(seed, script);
+        }
     }
     scenario.to_string()
 }
