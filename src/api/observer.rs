@@ -112,6 +112,8 @@ api! {
         Limit,
         LowSpace,
         NoSpace,
+        // Nodes always report a cause, but the documented JSON includes this value.
+        #[allow(dead_code)]
         Unknown,
     }
 

@@ -7,7 +7,6 @@ use crate::base::time::{Span, WallTime};
 use crate::data::version::{Clock, Content, Record, Siblings, Version, Versioning};
 use crate::data::view::View;
 use crate::protocol::config::FORWARD_HOPS_MAX;
-use crate::protocol::config::Limits;
 use crate::protocol::config::{Profile, ReadRepair};
 use crate::protocol::message::{Admin, Asks, ClientReply, Control, FailureReason, Put, Reply};
 #[cfg(target_arch = "wasm32")]
@@ -61,10 +60,6 @@ impl Bench {
 
     fn control(&mut self, control: Control) {
         self.input(Input::Control(control));
-    }
-
-    fn limit_siblings(&mut self, siblings_max: usize) {
-        self.control(Control::Limits(Limits { siblings_max, ..*self.node.view().limits() }.into()));
     }
 
     fn receive(&mut self, from: NodeId, message: Message) {

@@ -3,10 +3,16 @@
 
 use super::*;
 use crate::data::view::Token;
+use crate::protocol::config::Limits;
 use crate::protocol::flow::{Kind, StepId};
 use crate::protocol::profile::SWITCHED_OFF;
 
 const E: NodeId = NodeId(4);
+
+fn limit_siblings(bench: &mut Bench, siblings_max: usize) {
+    let limits = Limits { siblings_max, ..*bench.node.view().limits() };
+    bench.control(Control::Limits(limits.into()));
+}
 
 /// Makes a test of each function. The `match` fails to compile if a rule has none.
 macro_rules! effects {
@@ -219,11 +225,11 @@ in_both_profiles! {
 
     fn a_stray_hint_is_stored_once_its_key_has_room(profile) {
         let (mut bench, key) = (node(profile, A, |_| {}), key_at(A));
-        bench.limit_siblings(1);
+        limit_siblings(&mut bench, 1);
         assert!(bench.node.store_own(&key, &version(1), &mut bench.out));
         assert!(bench.node.store_hint(D, &key, &version(2), &mut bench.out));
         bench.input(Input::Wakeup);
-        bench.limit_siblings(2);
+        limit_siblings(&mut bench, 2);
         bench.pass(1_000);
         bench.node.hints.get(D, &key).is_none()
     }
@@ -244,7 +250,7 @@ in_both_profiles! {
     fn a_receiver_names_the_keys_that_it_cannot_merge(profile) {
         let (mut bench, key) = (node(profile, D, |_| {}), key_at(A));
         assert!(accepts_offer(&mut bench));
-        bench.limit_siblings(1);
+        limit_siblings(&mut bench, 1);
         let range = bench.node.ring().range(bench.node.ring().partition_of(key.position()));
         for writer in [1, 2] {
             let records = Rc::new(vec![(key.clone(), version(writer))]);
