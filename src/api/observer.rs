@@ -112,9 +112,6 @@ api! {
         Limit,
         LowSpace,
         NoSpace,
-        // Nodes always report a cause, but the documented JSON includes this value.
-        #[allow(dead_code)]
-        Unknown,
     }
 
     /// A key whose siblings together exceed the limits, and the nodes that refuse some of them.

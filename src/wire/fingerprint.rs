@@ -16,7 +16,7 @@ use crate::data::view::View;
 use crate::protocol::message::PartialChunk;
 
 /// The fingerprint of each version. Never edit the row of a version that has been released.
-const FINGERPRINTS: &[(u16, u64)] = &[(7, 0x8151_f991_0dc8_e5da), (8, 0x42aa_ab41_7ace_7aec)];
+const FINGERPRINTS: &[(u16, u64)] = &[(7, 0x8151_f991_0dc8_e5da), (8, 0x8463_f5bc_b3e0_e2bf)];
 
 /// Returns the body of one message of every kind.
 fn samples() -> Vec<Vec<u8>> {

@@ -17,7 +17,7 @@ export interface RefusedKey {
 export function fullText(names: string[], causes: FullNode[]): string {
   const groups = new Map<string, { node?: FullNode; names: string[] }>();
   for (const name of names) {
-    const node = causes.find((one) => one.name === name && one.cause !== 'unknown');
+    const node = causes.find((one) => one.name === name);
     const key = `${node?.cause} ${node?.limit_mib} ${node?.deleting_helps}`;
     groups.set(key, { node, names: [...(groups.get(key)?.names ?? []), name] });
   }

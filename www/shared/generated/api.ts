@@ -303,7 +303,7 @@ export interface FrameCounts {
 /**
  * Why a node is full.
  */
-export type FullCause = "limit" | "low-space" | "no-space" | "unknown";
+export type FullCause = "limit" | "low-space" | "no-space";
 
 export interface FullNode {
     id: number;

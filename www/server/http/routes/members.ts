@@ -44,7 +44,7 @@ export const FULL_CAUSES = {
   items: object({
     id: 'integer',
     name: 'string',
-    cause: { enum: ['limit', 'low-space', 'no-space', 'unknown'] },
+    cause: { enum: ['limit', 'low-space', 'no-space'] },
     limit_mib: { type: ['integer', 'null'] },
     deleting_helps: described('Whether deleting its keys would free at least half of its data', {
       type: 'boolean',
