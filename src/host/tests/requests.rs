@@ -3,7 +3,7 @@
 use super::*;
 use crate::base::blob::Key;
 use crate::data::version::{Clock, Content};
-use crate::protocol::message::{Op, Put};
+use crate::protocol::message::{Failure, FailureReason, Op, Put};
 
 /// Returns a ring of five, and a key whose replicas are A, B and C.
 fn ring_and_key() -> (Ring, Key) {
@@ -84,6 +84,42 @@ fn a_failed_write_names_the_full_disks_of_its_replicas_only() {
     let put = Put { key, content, context, reader: None, w: Some(3) };
     let full = vec![id(0).min(id(1)), id(0).max(id(1))];
     assert_eq!(cause(&mut ring, Op::Put(put.into())), Some(FailureCause::FullDisks(full)));
+}
+
+#[test]
+fn a_node_refuses_deletes_until_the_batch_that_found_no_room_is_durable() {
+    let (mut ring, key) = ring_and_key();
+    let put = |content: Content, context: &Clock| {
+        let (key, content, context) = (key.clone(), content.into(), context.clone());
+        Op::Put(Put { key, content, context, reader: None, w: Some(1) }.into())
+    };
+    let ask_a = |ring: &mut Ring, op: Op| {
+        let now = ring.clock();
+        ring.host(0).request(now, op);
+        ring.run(100);
+        ring.replies.pop().unwrap()
+    };
+    let Reply::Put { context, .. } = ask_a(&mut ring, put(Content::default(), &Clock::default()))
+    else {
+        panic!("the first put has failed");
+    };
+    let now = ring.clock();
+    ring.host(0).request(now, put(Content::default(), &context.clock));
+    let stuck = ring.host(0).next_append().unwrap();
+    assert!(ring.host(0).suspend_writes(now));
+
+    let Reply::Got { context, .. } = ask_a(&mut ring, get(&key, 3)) else {
+        panic!("a read-only node must serve reads");
+    };
+    let delete = || put(Content::tombstone(), &context.clock);
+    let reply = ask_a(&mut ring, delete());
+    let is_refused =
+        matches!(reply, Reply::Failed(Failure { reason: FailureReason::DiskFull, .. }));
+    assert!(is_refused, "{reply:?}");
+    assert!(matches!(ask_a(&mut ring, get(&key, 3)), Reply::Got { siblings: Some(_), .. }));
+
+    ring.host(0).durable(stuck.batch);
+    assert!(matches!(ask_a(&mut ring, delete()), Reply::Put { .. }));
 }
 
 #[test]
