@@ -13,7 +13,9 @@ test.each([
   const members = [1, 2].map((id) => ({ id, state: 'up' }));
   const host = {
     isRunning: () => true,
-    operator: { status: () => ({ membership: 'member', is_refilling: false, members }) },
+    operator: {
+      status: () => ({ membership: 'member', is_refilling: false, members, waiting_for: [] }),
+    },
     links: { nodes: () => [1, 3], hasDialled: (id) => id === 1 || isDialled },
   };
   watchMembership(host, { name: 'B', join: [{}] });

@@ -25,6 +25,7 @@ test('no font size is in px or rem, which ignore the browser’s default or foll
     '../features/figures/gossip.css',
     '../features/figures/hashing.css',
     '../features/number-line/number-line.css',
+    '../features/sequence/sequence.css',
     '../ui/glyphs.css',
   ]);
 });
