@@ -72,7 +72,7 @@ test('progress, runs and journals survive the update from the last release', asy
   await site.expectOfflineCopy(released);
 });
 
-test('a tab of this release takes over the live ring of a closed tab of the last one', async ({
+test('a tab of this release is refused by a tab of the last one, and takes over when that closes', async ({
   site,
 }) => {
   const { host, context } = site;
@@ -84,10 +84,15 @@ test('a tab of this release takes over the live ring of a closed tab of the last
   await old.press('Add milk');
   const copies = { A: 'milk', B: 'milk', C: 'milk' };
   await old.expectCopies(copies);
-  await old.page.close();
   host.files = without(new Map([...released, ...current]), /offline\.js/);
-  const fresh = await Live.open(await context.newPage(), `${host.url}?live&new`);
+  const fresh = new Live(await context.newPage());
+  await fresh.page.goto(`${host.url}?live&new`);
   await expectRelease(fresh.page, current);
+  await expect(fresh.caption).toContainText(
+    'another tab refused this page: incompatible release',
+    SLOW,
+  );
+  await old.page.close();
   await fresh.expectCopies(copies);
   await face(fresh.page, (it) => it.command({ join: { name: '' } }));
   await expect(fresh.node('G')).toHaveAccessibleName(/, up,/, SLOW);

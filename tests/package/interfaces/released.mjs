@@ -10,6 +10,8 @@ const RELEASE = '906b491';
 const DELIBERATE_BREAKS = [
   // Real nodes keep their tombstones, so a removed node has no reason to withhold its data.
   /\b(is_)?withholding\b/,
+  // Only nodes of older releases were full without a cause.
+  /\.cause\.enum\.\* = unknown$/,
 ];
 
 /** `RECORD_INTERFACES=COMMIT` also saves the facts, for a new release. It overwrites no file. */

@@ -1,7 +1,7 @@
 /**
  * The first messages of a link, in which its two ends name themselves. On a channel these are plain
- * hellos, because only those who know the secret can derive the channel's name. On a socket, the
- * hellos travel in a handshake (`src/wire/handshake.rs`).
+ * hellos, because only pages of this origin can open it, and its name derives from the secret. On a
+ * socket, the hellos travel in a handshake (`src/wire/handshake.rs`).
  */
 
 import type { Handshake } from '../peer.ts';

@@ -324,6 +324,11 @@ test.each<[string, Changes, object]>([
   ['button', { ABCDEF: SILENT, ...SERVER, ...REFUSAL }, { is: 'refused', reason: 'no' }],
   ['button', { F: SILENT, ...SERVER, ...REFUSAL }, STORED],
   ['button', { ABCDEF: SILENT, suspended: ['A'] }, { is: 'suspended', button: undefined }],
+  [
+    'button',
+    { ABCDEF: SILENT, suspended: ['A'], refusal: { address: 'channel:/1', reason: 'too old' } },
+    says(/^The nodes of another tab refused this page: too old\. Reload/),
+  ],
   ['button', { A: SILENT, suspended: ['A'] }, { is: 'suspended', button: 'Kill C' }],
   ['button', { F: SILENT, suspended: ['F'] }, STORED],
   ['button kill:ABCD', { E: SILENT, ring: { w: 3 } }, { is: 'unknown', nodes: ['E'] }],

@@ -125,10 +125,11 @@ export function requestOf(op: OpView): RequestStatement {
 function connectionOf(facts: LiveFacts, hasRing: boolean): Statement | undefined {
   const { nodes, suspended, refusal, server: address, ownNode } = facts;
   const isSilent = nodes.every(({ state }) => state === 'unknown');
+  // A tab that refuses this page does not report either.
+  if (refusal && isSilent) return { is: 'refused', ...refusal };
   if (suspended.length > 0 && nodes.every(({ state }) => state !== 'up')) {
     return { is: 'suspended', nodes: suspended };
   }
-  if (refusal && isSilent) return { is: 'refused', ...refusal };
   if (hasRing) return isSilent && address ? { is: 'disconnected', address } : undefined;
   if (facts.isOwnRing) return { is: 'starting' };
   if (address) return { is: 'connecting', address };

@@ -155,7 +155,9 @@ const SENTENCES: Sentences = {
     `This page has lost its connection to ${hostOf(address)}. ` +
     'It reconnects when the server is back.',
   refused: ({ address, reason }) =>
-    `The node at ${hostOf(address)} refused this page: ${reasonOf(reason)}.`,
+    address.startsWith('channel:')
+      ? `The nodes of another tab refused this page: ${reasonOf(reason)}. Reload or close that tab.`
+      : `The node at ${hostOf(address)} refused this page: ${reasonOf(reason)}.`,
   suspended: ({ nodes }) =>
     `${withVerb(nodes, 'runs', 'run')} in another tab, which does not respond. ` +
     'The browser may have suspended it. Switch to that tab, or close it.',
