@@ -87,12 +87,12 @@ test('a tab of this release is refused by a tab of the last one, and takes over 
   host.files = without(new Map([...released, ...current]), /offline\.js/);
   const fresh = new Live(await context.newPage());
   await fresh.page.goto(`${host.url}?live&new`);
-  await expectRelease(fresh.page, current);
   await expect(fresh.caption).toContainText(
     'another tab refused this page: incompatible release',
     SLOW,
   );
   await old.page.close();
+  await expectRelease(fresh.page, current);
   await fresh.expectCopies(copies);
   await face(fresh.page, (it) => it.command({ join: { name: '' } }));
   await expect(fresh.node('G')).toHaveAccessibleName(/, up,/, SLOW);
