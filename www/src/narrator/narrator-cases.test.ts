@@ -327,7 +327,7 @@ test.each<[string, Changes, object]>([
   [
     'button',
     { ABCDEF: SILENT, suspended: ['A'], refusal: { address: 'channel:/1', reason: 'too old' } },
-    says(/^The nodes of another tab refused this page: too old\. Reload/),
+    { is: 'refused', reason: 'too old' },
   ],
   ['button', { A: SILENT, suspended: ['A'] }, { is: 'suspended', button: 'Kill C' }],
   ['button', { F: SILENT, suspended: ['F'] }, STORED],
