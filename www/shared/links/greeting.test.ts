@@ -151,7 +151,8 @@ test.each([false, true])('an older page is told the cause (channel: %s)', (isCha
 test('observers whose handshakes overlap stay within the limit', () => {
   const ids = Array.from({ length: OBSERVERS_MAX + 1 }, (_, id) => id);
   const remotes = ids.map((id) => open({ hello: observerHello(id) }).remote.respond(1));
-  for (const remote of remotes) expect(remote.respond().heard).toEqual(welcome(1));
+  const welcomes = remotes.map((remote) => remote.respond().heard);
+  expect(welcomes).toEqual([...Array(OBSERVERS_MAX).fill(welcome(1)), undefined]);
   expect(links.view().observers).toBe(OBSERVERS_MAX);
 });
 

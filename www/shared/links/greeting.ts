@@ -106,8 +106,6 @@ export class Greetings {
 
   #finish(link: Link): Party | null {
     if (link.handshake && !link.handshake.isComplete()) return null;
-    // Other observers may have come in since its hello.
-    if (link.party?.kind === 'observer') this.#checkObserver(link.party.id);
     link.endHandshake();
     return link.party;
   }
