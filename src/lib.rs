@@ -139,6 +139,8 @@ mod incidents;
 pub mod inspect;
 #[doc(hidden)]
 pub mod node;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "world", feature = "peer")), allow(dead_code))]
+mod observer;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
 mod outcomes;
 #[doc(hidden)]

@@ -196,6 +196,7 @@ pub fn of_notice(names: &dyn Names, id: NodeId, notice: &Notice) -> Told {
         Notice::Rests { until } => {
             minor(Kind::Rests, captions::rests(me, &duration(Span(until.0))))
         }
+        Notice::Detail(_) => unreachable!("no log keeps a detail"),
     };
     told.at(id)
 }

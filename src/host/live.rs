@@ -386,6 +386,7 @@ impl Host {
 
     fn handle(&mut self, now: Now, input: Input) {
         self.trace.take_if(|trace| trace.has_expired(now.monotonic));
+        self.outbox.is_watched = self.trace.is_some();
         if let Some(trace) = &mut self.trace {
             trace.on_input(&input);
         }
@@ -408,6 +409,7 @@ impl Host {
             trace.on_output(now.monotonic, out, self.keeping.stored());
         }
         self.gossip.on_output(now.monotonic, out, self.node.view());
+        out.drop_details();
         self.writes.clear();
         for write in out.writes.drain(..) {
             self.actors.add(&write);

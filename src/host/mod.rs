@@ -1,4 +1,4 @@
-//! L5: one node under wall-clock time, between a transport and a journal.
+//! L6: one node under wall-clock time, between a transport and a journal.
 //!
 //! ```text
 //!   packets ──▶ ┌────────────── Host ─────────────┐ ──▶ packets   (may be lost, doubled, late)

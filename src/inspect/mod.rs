@@ -1,4 +1,4 @@
-//! L6: read-only queries that describe a simulated world or a real node in [`api`](crate::api)
+//! L7: read-only queries that describe a simulated world or a real node in [`api`](crate::api)
 //! types.
 
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]

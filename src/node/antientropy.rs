@@ -19,7 +19,8 @@ use crate::node::Node;
 use crate::protocol::antientropy::{AntiEntropy, Bounds, Here, Step, different, differing};
 use crate::protocol::flow::{Kind, Source, StepId};
 use crate::protocol::message::{
-    Branches, Chunk, Different, Hashes, Keys, Message, Notice, Outbox, chunk_bytes,
+    Branches, Cause, Chunk, Different, Hashes, Keys, Mechanism, Message, Notice, Outbox,
+    chunk_bytes,
 };
 
 /// The Merkle trees, and the comparison in progress.
@@ -83,7 +84,7 @@ impl Node {
                 Message::Keys { request, keys }
             }
             Step::Wanted(records) => {
-                note_sent(with, &records, out);
+                note_sent(with, request, &records, out);
                 Message::Wanted { request, records }
             }
         };
@@ -160,7 +161,7 @@ impl Node {
             different.wanted.clear();
         }
         let payload = chunk_bytes(&different.records);
-        note_sent(from, &different.records, out);
+        note_sent(from, request, &different.records, out);
         out.send(from, Message::Different { request, different: different.into() });
         if self.flow.is_on && payload > 0 && !self.flow.links.to(from).is_stalled() {
             self.measure(now, from, payload, out);
@@ -175,7 +176,7 @@ impl Node {
         records: &Chunk,
         out: &mut Outbox,
     ) {
-        let accepted = self.mend(now, Source::Exchange(from), from, records, out);
+        let accepted = self.mend(now, Source::Exchange(from), (from, request), records, out);
         out.send(from, Message::Mended { request, accepted });
     }
 
@@ -185,10 +186,11 @@ impl Node {
         &mut self,
         now: Instant,
         source: Source,
-        from: NodeId,
+        (from, request): (NodeId, RequestId),
         records: &Chunk,
         out: &mut Outbox,
     ) -> bool {
+        let cause = Cause::message(Mechanism::AntiEntropy, request, from);
         let mut has_room = true;
         for (key, record) in records.iter().filter(|_| !is_planted(Fault::NothingMended)) {
             let partition = self.ring().partition_of(key.position());
@@ -196,7 +198,8 @@ impl Node {
                 continue;
             }
             let before = out.writes.len();
-            has_room &= self.store_own(key, record, out) || self.is_unmergeable(key, record);
+            has_room &=
+                self.store_own(key, record, &cause, out) || self.is_unmergeable(key, record);
             if out.writes.len() > before {
                 self.on_caught_up(now, source, record.bytes());
                 out.notice(|| Notice::RecordMended { from, key: key.clone() });
@@ -245,8 +248,8 @@ impl Node {
             return;
         }
         let is_ignored = is_planted(Fault::AskerIgnoresRecords);
-        let has_room =
-            is_ignored || self.mend(now, Source::Exchange(self.id), from, &different.records, out);
+        let has_room = is_ignored
+            || self.mend(now, Source::Exchange(self.id), (from, request), &different.records, out);
         if !has_room && self.flow.is_on {
             self.flow.links.to(self.id).on_refused(now, chunk_bytes(&different.records));
         }
@@ -267,9 +270,10 @@ impl Node {
     }
 }
 
-fn note_sent(to: NodeId, records: &Chunk, out: &mut Outbox) {
+fn note_sent(to: NodeId, request: RequestId, records: &Chunk, out: &mut Outbox) {
     for (key, record) in records {
         let bytes = (key.bytes().len() + record.bytes()) as u32;
         out.notice(|| Notice::RecordSent { to, key: key.clone(), bytes });
+        out.hands_on(key, to, None, Cause::own(Mechanism::AntiEntropy, request));
     }
 }

@@ -25,7 +25,9 @@ use crate::node::quorum::{Quorum, answer, refuse};
 use crate::protocol::config::Config;
 use crate::protocol::coordinator::table::{Kind, Running};
 use crate::protocol::coordinator::write_back::WriteBack;
-use crate::protocol::message::{Durability, FailureReason, Message, Notice, Origin, Outbox, Reply};
+use crate::protocol::message::{
+    Cause, Durability, FailureReason, Mechanism, Message, Notice, Origin, Outbox, Reply,
+};
 
 impl Node {
     /// Returns whether enough replicas appear to be up to hold a read's result. Otherwise refuses
@@ -53,11 +55,17 @@ impl Node {
     }
 
     /// Stores a read repair, durably if it is a blocking one. Returns whether it was stored.
-    pub(super) fn store_repair(&mut self, key: &Key, record: &Record, out: &mut Outbox) -> bool {
+    pub(super) fn store_repair(
+        &mut self,
+        key: &Key,
+        record: &Record,
+        cause: &Cause,
+        out: &mut Outbox,
+    ) -> bool {
         if self.config.is_repair_blocking() {
             out.durability = Durability::Everything;
         }
-        self.is_home_of(key) && self.store_own(key, record, out)
+        self.is_home_of(key) && self.store_own(key, record, cause, out)
     }
 
     /// Holds back the reply of a read that has its R responses, and repairs the stale replicas.
@@ -102,13 +110,16 @@ impl Node {
         let ring = self.membership.view().ring();
         let responders: SmallVec<[NodeId; 4]> = op.responders().skip(write_back.handled).collect();
         write_back.handled += responders.len();
+        let cause = Cause::own(Mechanism::ReadRepair, request);
         let mut is_own_stale = false;
         for node in responders.into_iter().filter(|&node| ring.is_home(*partition, node)) {
+            let peer = op.source_for(node);
             if !op.repair(node, &result) {
                 write_back.on_held(node);
                 continue;
             }
             out.notice(|| Notice::ReadRepair { request, key: key.clone(), node });
+            out.hands_on(&key, node, None, Cause { peer, ..cause });
             if node == self.id {
                 is_own_stale = true;
                 continue;
@@ -119,7 +130,7 @@ impl Node {
             }
         }
         op.write_back = Some(write_back);
-        let is_own_repaired = is_own_stale && self.store_repair(&key, &result, out);
+        let is_own_repaired = is_own_stale && self.store_repair(&key, &result, &cause, out);
         self.reply_if_held(now, sequence, is_own_repaired.then_some(self.id), out);
     }
 

@@ -26,7 +26,7 @@ use crate::protocol::config::ReadRepair;
 use crate::protocol::coordinator::get::{GetOp, has_value};
 use crate::protocol::coordinator::table::{Kind, Running};
 use crate::protocol::coordinator::tally::{Progress, Tally};
-use crate::protocol::message::{Message, Notice, Origin, Outbox, Reply};
+use crate::protocol::message::{Cause, Mechanism, Message, Notice, Origin, Outbox, Reply};
 use crate::protocol::profile::Rule;
 
 /// What a client's read asks for.
@@ -214,6 +214,10 @@ impl Node {
             self.config.read_repair != ReadRepair::Off && ring.is_home(partition, node)
         };
         let stale: SmallVec<[(NodeId, Record); 4]> = op.repairs().filter(is_due).collect();
+        let cause = Cause::own(Mechanism::ReadRepair, request);
+        for &(node, _) in &stale {
+            out.hands_on(&key, node, None, Cause { peer: op.source_for(node), ..cause });
+        }
         let is_oversized = op.merged().as_ref().is_some_and(|merged| !merged.fits());
         match op.tally.is_unanimous() {
             true => self.requests.end(sequence),
@@ -226,7 +230,7 @@ impl Node {
         for (node, siblings) in stale {
             out.notice(|| Notice::ReadRepair { request, key: key.clone(), node });
             if node == self.id {
-                self.store_own(&key, &siblings, out);
+                self.store_own(&key, &siblings, &cause, out);
             } else {
                 out.send(node, Message::Repair { request, key: key.clone(), siblings });
             }
@@ -241,7 +245,8 @@ impl Node {
         (key, record): (&Key, &Record),
         out: &mut Outbox,
     ) {
-        if self.store_repair(key, record, out) || !self.config.is_repair_blocking() {
+        let cause = Cause::message(Mechanism::ReadRepair, request, from);
+        if self.store_repair(key, record, &cause, out) || !self.config.is_repair_blocking() {
             out.send(from, Message::Repaired { request });
         }
     }

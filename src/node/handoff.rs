@@ -19,7 +19,7 @@ use crate::node::Node;
 use crate::node::stamp::highest_counter;
 use crate::protocol::flow::{Kind, Source, StepId};
 use crate::protocol::handoff::{Handoff, Turn};
-use crate::protocol::message::{Asks, Durability, Message, Notice, Outbox, Write};
+use crate::protocol::message::{Asks, Cause, Durability, Mechanism, Message, Notice, Outbox};
 use crate::protocol::profile::Rule;
 
 /// The state of hinted handoff, apart from the hints themselves.
@@ -41,6 +41,7 @@ impl Node {
         target: NodeId,
         key: &Key,
         siblings: &Record,
+        cause: &Cause,
         out: &mut Outbox,
     ) -> bool {
         let Some(siblings) = self.unburied(key, siblings) else { return true };
@@ -62,7 +63,7 @@ impl Node {
                 // A full node takes the tombstone of a value that it has refused.
                 self.handoff.refused.remove(key);
             }
-            out.writes.push(Write::Hint { target, key: key.clone(), siblings });
+            out.change(key, Some(target), Some(siblings), cause);
             out.notice(|| Notice::HintStored { target, key: key.clone() });
             // Who sent it knew an older view: the hint goes on to the present homes.
             let ring = self.membership.view().ring();
@@ -115,10 +116,11 @@ impl Node {
             let (key, siblings) = (delivery.key, delivery.siblings);
             let id = StepId { kind: Kind::Handoff, sequence: delivery.sequence };
             self.on_step_sent(now, delivery.target, id, key.bytes().len() + siblings.bytes());
+            let cause = Cause::own(Mechanism::Handoff, request);
+            out.hands_on(&key, delivery.target, None, cause);
             if is_planted(Fault::HintDeletedTooSoon) {
                 self.hints.remove(delivery.target, &key);
-                let (target, key) = (delivery.target, key.clone());
-                out.writes.push(Write::HintGone { target, key });
+                out.change(&key, Some(delivery.target), None, &cause);
             }
             out.send(delivery.target, Message::Handoff { request, key, siblings });
         }
@@ -135,12 +137,13 @@ impl Node {
     ) {
         let is_home = self.is_home_of(key) || is_planted(Fault::StrangerTakesHint);
         let writes = out.writes.len();
-        let accepted = is_home && self.store_own(key, siblings, out);
+        let cause = Cause::message(Mechanism::Handoff, request, from);
+        let accepted = is_home && self.store_own(key, siblings, &cause, out);
         if out.writes.len() > writes {
             self.on_caught_up(now, Source::Handoff, siblings.bytes());
         }
         if is_home && !accepted {
-            self.store_what_fits(key, siblings, out);
+            self.store_what_fits(key, siblings, &cause, out);
         }
         out.durability = Durability::Everything;
         out.send(from, Message::HandedOver { request, accepted });
@@ -186,7 +189,7 @@ impl Node {
             self.raise_floor(&key, own_counter, out);
         }
         self.hints.remove(target, &key);
-        out.writes.push(Write::HintGone { target, key: key.clone() });
+        out.change(&key, Some(target), None, &Cause::message(Mechanism::Handoff, request, from));
         out.notice(|| Notice::HintDelivered { target, key });
         // There may be room now for one that has to go another way.
         self.is_replanning |= self.handoff.has_stray_hints;
@@ -205,20 +208,21 @@ impl Node {
             .filter(|&(target, key)| is_astray(target, key))
             .map(|(target, key)| (target, key.clone()))
             .collect();
+        let cause = Cause::local(Mechanism::Transfer);
         let mut found_room = true;
         for (target, key) in astray {
             let Some(record) = self.hints.get(target, &key).cloned() else { continue };
             let ring = self.ring();
             let homes = ring.homes(ring.partition_of(key.position())).to_vec();
             let has_room = homes.iter().all(|&home| match home == self.id {
-                true => self.store_own(&key, &record, out),
-                false => self.store_hint(home, &key, &record, out),
+                true => self.store_own(&key, &record, &cause, out),
+                false => self.store_hint(home, &key, &record, &cause, out),
             });
             if has_room && !homes.is_empty() {
                 self.hints.remove(target, &key);
-                out.writes.push(Write::HintGone { target, key });
+                out.change(&key, Some(target), None, &cause);
             } else if homes.contains(&self.id) {
-                self.store_what_fits(&key, &record, out);
+                self.store_what_fits(&key, &record, &cause, out);
             }
             found_room &= has_room;
         }

@@ -24,7 +24,8 @@ use crate::protocol::coordinator::put::{PutOp, recipients};
 use crate::protocol::coordinator::table::{Kind, PutMemory, Running};
 use crate::protocol::coordinator::tally::{Progress, Tally};
 use crate::protocol::message::{
-    Durability, Failure, FailureReason, Message, Notice, Origin, Outbox, Put, Reply,
+    Cause, Durability, Failure, FailureReason, Mechanism, Message, Notice, Origin, Outbox, Put,
+    Reply,
 };
 
 /// Where a put came from, how often it has been forwarded, and when it times out.
@@ -88,7 +89,9 @@ impl Node {
         let Some((version, record)) = self.stamp(put, own, out) else {
             return refuse(origin, FailureReason::Overloaded, need, 0, out);
         };
-        if !self.store_new_version(key, &record, version.dot, own, out) {
+        let request = self.request_id(self.requests.next_sequence());
+        let cause = Cause::own(Mechanism::Write, request);
+        if !self.store_new_version(key, &record, version.dot, own, &cause, out) {
             return refuse(origin, self.want_of_room(key, &record), need, 0, out);
         }
 
@@ -98,13 +101,14 @@ impl Node {
         let homes = self.places(partition);
         let running = Running { origin, key: key.clone(), partition, homes, deadline, kind };
         let sequence = self.begin(now, running, need, replicas, out);
-        let request = self.request_id(sequence);
         for replica in recipients(replicas, self.id) {
+            let stands_in_for = self.asked_as(partition, replica);
+            out.hands_on(key, replica.node, stands_in_for, cause);
             let store = Message::Store {
                 request,
                 key: key.clone(),
                 siblings: record.clone(),
-                stands_in_for: self.asked_as(partition, replica),
+                stands_in_for,
                 is_durable: durable == Some(replica.node),
             };
             out.send(replica.node, store);
@@ -126,7 +130,8 @@ impl Node {
         out: &mut Outbox,
     ) {
         if self.may_store(key, stands_in_for) {
-            let is_stored = self.store_as(key, siblings, stands_in_for, out);
+            let cause = Cause::message(Mechanism::Write, request, from);
+            let is_stored = self.store_as(key, siblings, stands_in_for, &cause, out);
             let refused = (!is_stored).then(|| self.want_of_room(key, siblings));
             out.send(from, Message::Stored { request, refused });
         } else {

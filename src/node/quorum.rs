@@ -24,8 +24,8 @@ use crate::protocol::config::{Config, FORWARD_HOPS_MAX};
 use crate::protocol::coordinator::quorum::{Replicas, countable, first_healthy, replacement};
 use crate::protocol::coordinator::table::{Kind, Places, Running};
 use crate::protocol::message::{
-    Asks, ClientReply, Durability, Failure, FailureReason, Message, Notice, Origin, Outbox,
-    Replica, Reply,
+    Asks, Cause, ClientReply, Detail, Durability, Failure, FailureReason, Mechanism, Message,
+    Notice, Origin, Outbox, Replica, Reply,
 };
 use crate::protocol::profile::Rule;
 use crate::protocol::trips::Trips;
@@ -143,6 +143,7 @@ impl Node {
             }
         };
         if let Some(failed) = failed {
+            out.detail(|| Detail::TimedOut { request: self.request_id(sequence), node });
             self.on_silence(now, node, out);
             self.replace(now, sequence, failed, out);
         }
@@ -300,6 +301,7 @@ impl Node {
                 op.tally.ask(next);
                 let siblings = op.record.clone();
                 let is_durable = op.durable == Some(next.node);
+                out.hands_on(&key, next.node, stands_in_for, Cause::own(Mechanism::Write, request));
                 Message::Store { request, key, siblings, stands_in_for, is_durable }
             }
             Kind::Get(op) => {
@@ -326,7 +328,8 @@ impl Node {
                     out.durability = Durability::Everything;
                 }
                 let record = op.record.clone();
-                if self.store_as(&key, &record, own.stands_in_for, out) {
+                let cause = Cause::own(Mechanism::Write, self.request_id(sequence));
+                if self.store_as(&key, &record, own.stands_in_for, &cause, out) {
                     self.count_stored(now, sequence, self.id, out);
                 }
             }

@@ -1,4 +1,4 @@
-//! L5: a world of nodes in virtual time. Same setup and same commands, same digest, everywhere.
+//! L6: a world of nodes in virtual time. Same setup and same commands, same digest, everywhere.
 //!
 //! | part | modules |
 //! |---|---|

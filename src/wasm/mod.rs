@@ -1,4 +1,4 @@
-//! L7: the module's face to JavaScript. Narrow, and pulled from outside: Rust never calls into
+//! L8: the module's face to JavaScript. Narrow, and pulled from outside: Rust never calls into
 //! JavaScript with what happens.
 //!
 //! Results are [`api`](crate::api) types, built by [`inspect`](crate::inspect).

@@ -9,6 +9,7 @@ mod observer;
 mod operator;
 mod outcomes;
 mod recovery;
+mod ring_observer;
 mod shop;
 mod zones;
 

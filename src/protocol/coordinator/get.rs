@@ -109,6 +109,20 @@ impl GetOp {
         self.answers.iter().map(|&(node, _)| node)
     }
 
+    /// Returns the first node whose response had a version that this node's response lacked.
+    pub(crate) fn source_for(&self, node: NodeId) -> Option<NodeId> {
+        let own = self.answers.iter().find(|(other, _)| *other == node)?.1.as_ref();
+        let has = |record: &Record, dot| record.versions().iter().any(|it| it.dot == dot);
+        let is_newest = |dot| self.merged.as_ref().is_some_and(|merged| has(merged, dot));
+        let is_news = |dot| own.is_none_or(|own| !has(own, dot));
+        let mut records =
+            self.answers.iter().filter_map(|(from, held)| Some((from, held.as_ref()?)));
+        let (source, _) = records.find(|(_, held)| {
+            held.versions().iter().any(|it| is_newest(it.dot) && is_news(it.dot))
+        })?;
+        Some(*source)
+    }
+
     /// Records that the node is sent `record`. Returns whether its response lacked any of it.
     pub(crate) fn repair(&mut self, node: NodeId, record: &Record) -> bool {
         let Some((_, held)) = self.answers.iter_mut().find(|(other, _)| *other == node) else {

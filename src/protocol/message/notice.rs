@@ -4,7 +4,7 @@ use crate::base::blob::Key;
 use crate::base::id::{NodeId, PartitionId, RequestId};
 use crate::base::time::Instant;
 use crate::data::version::{Actor, Dot, Record};
-use crate::protocol::message::{Origin, Replica};
+use crate::protocol::message::{Detail, Origin, Replica};
 
 /// For eyes only: dropping every notice changes nothing that happens.
 #[derive(Clone, Debug, PartialEq)]
@@ -146,9 +146,18 @@ pub enum Notice {
     Rests {
         until: Instant,
     },
+    /// Emitted only for an observer. No log keeps it.
+    Detail(Box<Detail>),
 }
 
 impl Notice {
+    pub fn detail(&self) -> Option<&Detail> {
+        match self {
+            Notice::Detail(detail) => Some(detail),
+            _ => None,
+        }
+    }
+
     /// The request of this node that it speaks of.
     pub fn request(&self) -> Option<RequestId> {
         match self {

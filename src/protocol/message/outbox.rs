@@ -1,8 +1,10 @@
 //! The effects of a call, which the driver carries out.
 
-use super::{Message, Notice, PartialChunk, Passes, Reply, Write};
+use super::{Cause, Detail, Message, Notice, PartialChunk, Passes, Reply, Write};
+use crate::base::blob::Key;
 use crate::base::id::{ClientId, NodeId};
 use crate::base::pool::Pooled;
+use crate::data::version::Record;
 
 /// What a call wants done. Reused: the driver drains it after each call.
 #[derive(Clone, Debug, Default)]
@@ -14,6 +16,8 @@ pub struct Outbox {
     pub durability: Durability,
     /// Nobody reads notices, so none are made.
     pub is_unread: bool,
+    /// An observer watches, so the notices include every [`Detail`].
+    pub is_watched: bool,
     /// For the sender of a chunk, as [`PartialChunk`](super::Control::PartialChunk). If it is lost, the sender repeats
     /// the whole chunk.
     pub partial_chunk: Option<(NodeId, PartialChunk)>,
@@ -55,6 +59,54 @@ impl Outbox {
         if !self.is_unread {
             self.notices.push(make());
         }
+    }
+
+    /// Tells an observer, if one watches.
+    #[inline(always)]
+    pub fn detail(&mut self, make: impl FnOnce() -> Detail) {
+        if self.is_watched {
+            self.push_detail(make());
+        }
+    }
+
+    #[cold]
+    fn push_detail(&mut self, detail: Detail) {
+        self.notices.push(Notice::Detail(Box::new(detail)));
+    }
+
+    /// Writes the node's replica of a key, or its hint for another node. `None` deletes it.
+    #[inline(always)]
+    pub fn change(
+        &mut self,
+        key: &Key,
+        hint_for: Option<NodeId>,
+        record: Option<Record>,
+        cause: &Cause,
+    ) {
+        self.detail(|| Detail::Changed {
+            key: key.clone(),
+            hint_for,
+            record: record.clone(),
+            cause: *cause,
+        });
+        let key = key.clone();
+        self.writes.push(match (hint_for, record) {
+            (None, Some(siblings)) => Write::Record { key, siblings },
+            (None, None) => Write::RecordGone { key },
+            (Some(target), Some(siblings)) => Write::Hint { target, key, siblings },
+            (Some(target), None) => Write::HintGone { target, key },
+        });
+    }
+
+    /// Tells an observer that the node sends its record of a key.
+    #[inline(always)]
+    pub fn hands_on(&mut self, key: &Key, to: NodeId, hint_for: Option<NodeId>, cause: Cause) {
+        self.detail(|| Detail::HandsOn { key: key.clone(), to, hint_for, cause });
+    }
+
+    /// Removes the details, once the observer has read them.
+    pub fn drop_details(&mut self) {
+        self.notices.retain(|notice| notice.detail().is_none());
     }
 
     pub fn is_empty(&self) -> bool {

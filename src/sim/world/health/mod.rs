@@ -127,8 +127,9 @@ impl Monitor {
 
     /// Call it before a node handles an input. Returns the mechanism behind the node's writes.
     #[inline(never)]
-    pub(super) fn on_input(&mut self, node: NodeId, input: &Input) -> Mechanism {
+    pub(super) fn on_input(&mut self, node: NodeId, input: &Input, out: &mut Outbox) -> Mechanism {
         let mechanism = Mechanism::of(input);
+        out.is_watched = self.tap.is_some();
         if let Some(tap) = &mut self.tap {
             tap.on_input(node, input, mechanism);
         }
@@ -142,11 +143,13 @@ impl Monitor {
         &mut self,
         (node, at): (NodeId, Instant),
         by: Mechanism,
-        out: &Outbox,
+        out: &mut Outbox,
         view: NodeView<'_>,
     ) {
-        if let Some(Tap { gossip: Some(gossip), .. }) = &mut self.tap {
-            gossip.on_output(node, at, out, view);
+        if let Some(tap) = &mut self.tap {
+            tap.on_output(node, at, out, view);
+            out.drop_details();
+            out.is_watched = false;
         }
         out.writes.iter().for_each(|write| self.on_write(write, Some((node, by))));
         self.news.tracker(node).on_output(out);

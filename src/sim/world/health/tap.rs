@@ -7,7 +7,8 @@ use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::data::version::Version;
-use crate::protocol::message::{Input, Message, Write};
+use crate::node::NodeView;
+use crate::protocol::message::{Detail, Input, Message, Notice, Outbox, Write};
 
 /// The replay empties it after each event.
 #[derive(Clone, Debug, Default)]
@@ -29,6 +30,7 @@ pub(in crate::sim::world) struct Handled {
     /// The sender and the message, if the input was one.
     pub received: Option<(NodeId, Message)>,
     pub mechanism: Mechanism,
+    pub details: Vec<Detail>,
     /// The keys whose records or hints the node has changed.
     pub keys: Vec<Key>,
     /// How many of those changes store a replica.
@@ -44,7 +46,23 @@ impl Tap {
             Input::Receive { from, message } => Some((*from, message.clone())),
             _ => None,
         };
-        self.handled.push(Handled { node, received, mechanism, keys: Vec::new(), records: 0 });
+        self.handled.push(Handled {
+            node,
+            received,
+            mechanism,
+            details: Vec::new(),
+            keys: Vec::new(),
+            records: 0,
+        });
+    }
+
+    pub fn on_output(&mut self, node: NodeId, at: Instant, out: &Outbox, view: NodeView<'_>) {
+        if let Some(gossip) = &mut self.gossip {
+            gossip.on_output(node, at, out, view);
+        }
+        if let Some(handled) = self.handled.last_mut() {
+            handled.details.extend(out.notices.iter().filter_map(Notice::detail).cloned());
+        }
     }
 
     pub fn on_write(&mut self, write: &Write) {

@@ -1,6 +1,6 @@
 /** Polls the nodes of a ring as an observer, and keeps the latest report of each. */
 
-import { Peer } from '../../../pkg/dynamo_peer.js';
+import { Peer, RingObserver } from '../../../pkg/dynamo_peer.js';
 import type { Timers } from '../../../shared/host/clock';
 import type { Target } from '../../../shared/links/dialler';
 import { addressesBeside, Observer } from '../../../shared/observer/observer';
@@ -73,6 +73,8 @@ const SILENT_MS = 2_500;
 const REFRESH_MS = 300;
 
 export class Reports {
+  /** Answers what has happened on the ring. */
+  readonly observer = new RingObserver();
   readonly nodes = new Map<number, Observed>();
   /** The names of the members and former members, by id. A ring limits their number. */
   readonly names = new Map<number, string>();
@@ -84,11 +86,11 @@ export class Reports {
   key = '';
   readonly faults = new RingFaults({
     send: (node, fault) => this.call(node, 'fault', fault, FAULT_TIMEOUT_MS),
-    isLocal: (node) => this.#observer.links.hasChannelTo(node),
+    isLocal: (node) => this.#connection.links.hasChannelTo(node),
   });
   readonly #link: RingLink;
   readonly #options: ReportsOptions;
-  readonly #observer: Observer;
+  readonly #connection: Observer;
   readonly #channels: Channels;
   /** The poll in flight to each node. */
   readonly #polls = new Map<number, Promise<void>>();
@@ -108,7 +110,7 @@ export class Reports {
   constructor(link: RingLink, options: ReportsOptions) {
     this.#link = link;
     this.#options = options;
-    this.#observer = new Observer({
+    this.#connection = new Observer({
       secret: link.secret,
       Peer,
       connect: dial,
@@ -123,13 +125,13 @@ export class Reports {
         options.onChange();
       },
     });
-    this.#channels = new Channels(link, 'observer', this.#observer.links);
+    this.#channels = new Channels(link, 'observer', this.#connection.links);
     this.#tick();
   }
 
   /** The id by which the nodes know this observer. */
   get observerId(): number {
-    return this.#observer.id;
+    return this.#connection.id;
   }
 
   /** The time between two polls while anything happens. */
@@ -172,13 +174,13 @@ export class Reports {
   /** Drops the report and the link of a node that has ended. A worker's channel would stay open. */
   forget(node: number): void {
     this.#polls.delete(node);
-    this.#observer.links.disconnect(node);
+    this.#connection.links.disconnect(node);
     Object.assign(this.nodes.get(node) ?? {}, { report: null, isSilent: true });
   }
 
   /** Whether the node is reached without a gateway. */
   isLinked(node: number): boolean {
-    return this.#observer.links.nodes().includes(node);
+    return this.#connection.links.nodes().includes(node);
   }
 
   call<K extends keyof Commands>(
@@ -190,7 +192,7 @@ export class Reports {
   ): Promise<Commands[K]['out']> {
     if (type !== 'report' && type !== 'probe') this.#wake();
     const gateway = this.#gateway(node);
-    return this.#observer.call(node, type, args, { gateway, timeoutMs, clock });
+    return this.#connection.call(node, type, args, { gateway, timeoutMs, clock });
   }
 
   /** Polls now. Resolves when all nodes have reported, or those that do so promptly. */
@@ -211,12 +213,12 @@ export class Reports {
     this.#isStopped = true;
     clearTimeout(this.#timer);
     this.#channels.close();
-    this.#observer.close();
+    this.#connection.close();
   }
 
   /** A hidden page polls nobody, so its nodes stop recording and an edge ring can go to sleep. */
   #tick = (): void => {
-    this.#observer.links.want(document.hidden ? [] : this.#addresses());
+    this.#connection.links.want(document.hidden ? [] : this.#addresses());
     if (this.#options.isPaused?.()) {
       this.#timer = setTimeout(this.#tick, POLL_MS);
       return;
@@ -244,7 +246,7 @@ export class Reports {
 
   /** A socket that has closed shows a stopped server seconds before a poll times out. */
   #forgetDisconnected(): void {
-    const { links } = this.#observer;
+    const { links } = this.#connection;
     for (const node of this.#sockets) if (!this.isLinked(node)) this.forget(node);
     this.#sockets = links.nodes().filter((node) => !links.hasChannelTo(node));
   }
@@ -259,7 +261,7 @@ export class Reports {
 
   #targets(): number[] {
     const members = this.view?.ring.nodes.flatMap(({ id }) => id ?? []) ?? [];
-    const all = new Set([...this.#observer.links.nodes(), ...members]);
+    const all = new Set([...this.#connection.links.nodes(), ...members]);
     for (const node of this.nodes.keys()) {
       if (!all.has(node) || !this.#options.wants(node)) this.nodes.delete(node);
     }
@@ -279,7 +281,7 @@ export class Reports {
 
   /** Returns the node itself if it is linked, else a running node that may be linked to it. */
   #gateway(node: number): number {
-    const linked = this.#observer.links.nodes();
+    const linked = this.#connection.links.nodes();
     if (linked.includes(node)) return node;
     const running = linked.filter((other) => this.nodes.get(other)?.report?.node);
     const knows = (other: number) => this.nodes.get(other)?.report?.links.includes(node);

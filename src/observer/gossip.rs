@@ -1,0 +1,1 @@
+//! Who suspects whom, and why.

@@ -1,0 +1,4 @@
+//! The questions of [`RingObserver`](super::RingObserver) about gossip.
+
+#[derive(Default)]
+pub(super) struct State {}
