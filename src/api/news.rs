@@ -1,7 +1,7 @@
 //! What a node has learned about another, and how. Nodes are given by their index.
 
 api! {
-    #[derive(Copy, PartialEq, Eq)]
+    #[derive(Copy, PartialEq, Eq, serde::Deserialize)]
     #[serde(rename_all = "snake_case")]
     pub enum NewsKind {
         Join,
@@ -12,7 +12,7 @@ api! {
         Recovery,
     }
 
-    #[derive(Copy, PartialEq, Eq)]
+    #[derive(Copy, PartialEq, Eq, serde::Deserialize)]
     #[serde(rename_all = "snake_case")]
     pub enum LearnedBy {
         /// A peer has told it in a gossip exchange.

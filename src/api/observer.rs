@@ -1,9 +1,10 @@
 //! What a real node reports to an observer. Nodes are identified by their ids.
 
 use super::check::JournalDamage;
-use super::news::LearnedBy;
+use super::news::{LearnedBy, NewsKind};
+use super::traces::ChangeReason;
 use super::zones::ZoneStatus;
-use super::{Bytes, EventKind, Membership, OpKind, Outcome, PeerRing, Value, Version};
+use super::{Bytes, Entries, Membership, OpKind, Outcome, PeerRing, Value, Version};
 
 api! {
     /// The state of a running node, and its events since the observer's previous request.
@@ -24,8 +25,12 @@ api! {
         pub view_digest: String,
         /// Null if the observer has this view already.
         pub view: Option<ReportedView>,
-        pub key: Option<KeyReport>,
-        pub events: Vec<TraceEvent>,
+        /// The keys that the observer has named, in its order.
+        pub named: Vec<KeyReport>,
+        /// The events and those keys, encoded for `RingObserver`.
+        pub observation: String,
+        /// When each event happened.
+        pub events_ms: Vec<f64>,
         /// The id from which to request events next time.
         pub next_event: u64,
     }
@@ -189,47 +194,143 @@ api! {
         pub version: Version,
     }
 
-    pub struct TraceEvent {
-        pub id: u64,
+    /// Some of a node's keys, in the order of the ring.
+    pub struct KeyPage {
+        pub keys: Vec<PagedKey>,
+        /// Pass it for the next page. Null on the last.
+        pub cursor: Option<String>,
+    }
+
+    pub struct PagedKey {
+        pub key: Value,
+        pub copies: Vec<ReportedCopy>,
+    }
+
+    /// What some nodes store of a key.
+    pub struct KeyCopies {
+        pub copies: Vec<NodeCopy>,
+        /// The versions that no stored version supersedes.
+        pub newest: Vec<Version>,
+        /// The dot of each version by its id, if the ring uses dots.
+        pub dots: Entries<String>,
+        /// The nodes that may store more, or less, than they have reported.
+        pub unreported: Vec<u32>,
+    }
+
+    pub struct NodeCopy {
+        pub node: u32,
+        pub hint_for: Option<u32>,
+        pub versions: Vec<Version>,
+    }
+
+    /// A replica has received a version by read repair, anti-entropy or a transfer.
+    pub struct Repair {
         pub at_ms: f64,
+        pub reason: ChangeReason,
+        pub node: u32,
+        pub source: Option<u32>,
+        pub was_empty: bool,
+        /// Whether it had lost its copy with its disk.
+        pub is_refill: bool,
+        pub exchange: Option<String>,
+    }
+
+    /// What the nodes have reported of a request's effect.
+    pub struct RequestFate {
+        /// The ids of the versions that a write has made. Null if that has not been reported.
+        pub made: Option<Vec<String>>,
+        /// Whether a read lacks a write that was acknowledged before it began.
+        pub is_stale: bool,
+    }
+
+    /// The path of a finished request, as in [`SampledRequest`](super::outcomes::SampledRequest).
+    pub struct Route {
+        pub op: usize,
+        pub tag: Option<u32>,
+        pub began_ms: f64,
+        pub is_read: bool,
+        pub is_failed: bool,
+        pub node: u32,
+        pub replicas: Vec<u32>,
+        pub fallbacks: Vec<u32>,
+        pub unreached: Vec<u32>,
+    }
+
+    /// A put that all its nodes have recorded.
+    pub struct RecordedWrite {
+        pub route: Route,
+        pub key: String,
+        pub value: String,
+        pub via: u32,
+        pub need: u32,
+        pub latency_ms: f64,
+        /// Whether the page has sent it without a client's name.
+        pub is_shoppers: bool,
+        pub steps: Vec<RequestStep>,
+        /// The nodes that have stored it, and whether one of them had a hint for the key before.
+        pub stored: Vec<u32>,
+        pub has_met_hint: bool,
+    }
+
+    /// A coordinator calls a node, or counts its acknowledgement.
+    pub struct RequestStep {
+        pub is_acknowledgement: bool,
+        pub node: u32,
+        pub fallback_for: Option<u32>,
+    }
+
+    /// An event of a node, for the page's animation.
+    pub struct Step {
+        /// Orders the events of one node.
+        pub id: u64,
+        pub node: u32,
+        /// By the page's clock.
+        pub at: f64,
         /// The same on all nodes for the events of one request, handoff or repair.
         pub exchange: Option<String>,
-        pub detail: TraceDetail,
+        pub detail: StepDetail,
     }
 
     #[serde(tag = "type", rename_all = "kebab-case")]
-    pub enum TraceDetail {
-        /// A client's request arrives. `number` counts the node's requests.
-        Request { number: u64, op: OpKind, key: Value, value: Option<Value> },
+    pub enum StepDetail {
+        /// A client's request arrives.
+        Request { op: OpKind, key: Value, value: Option<Value>, client: Option<String>, tag: Option<u32> },
         /// The node coordinates a request that needs this many acknowledgements.
         Quorum { need: u32 },
         Acknowledgement { node: u32, stands_in_for: Option<u32> },
-        /// The response leaves. `found` is the result of a get.
-        Response {
-            outcome: Outcome,
-            latency_ms: f64,
-            error: Option<String>,
-            found: Option<ReportedCopy>,
-        },
+        /// That node has not responded in time.
+        Timeout { node: u32 },
+        /// The response leaves, with what a get has found or a put has made.
+        Response { outcome: Outcome, latency_ms: f64, error: Option<String>, versions: Vec<Version> },
         Send { message: TracedMessage },
         Receive { message: TracedMessage },
-        Change { key: Value, before: Vec<ReportedCopy>, after: Vec<ReportedCopy> },
-        /// `source` is the message that caused the event.
-        Notice {
-            kind: EventKind,
-            about: Option<u32>,
-            source: Option<TracedMessage>,
-            /// How the node has learned a piece of news.
-            #[serde(skip_serializing_if = "Option::is_none")]
-            by: Option<LearnedBy>,
-        },
+        Change { key: Value, hint_for: Option<u32>, reason: ChangeReason },
+        News { kind: NewsKind, about: u32, by: LearnedBy },
+    }
+
+    #[derive(Copy, PartialEq, Eq)]
+    #[serde(rename_all = "snake_case")]
+    pub enum MessageRole {
+        Write,
+        Read,
+        Forward,
+        /// A write for a fallback node.
+        Hint,
+        Handoff,
+        ReadRepair,
+        Acknowledgement,
+        Refusal,
+        /// To a read.
+        Response,
+        Other,
     }
 
     pub struct TracedMessage {
         /// The receiver of a sent message, or the sender of a received one.
         pub peer: u32,
-        /// The same numbers as in an animation frame.
+        /// What an animation frame draws it as.
         pub kind: u8,
+        pub role: MessageRole,
         pub key: Option<Value>,
         pub hint_for: Option<u32>,
     }

@@ -1,5 +1,5 @@
-//! What a replay of a part of a run has recorded. Nodes are given by their index, and versions by
-//! their index in [`KeyTrace::versions`].
+//! What the observer has recorded of a part of a run. A simulated node is given by its index, a real
+//! one by its id, and a version by its index in [`KeyTrace::versions`].
 
 use super::outcomes::RequestOutcome;
 use super::value::Entries;
@@ -22,7 +22,7 @@ api! {
     #[derive(Copy, PartialEq, Eq)]
     #[serde(rename_all = "snake_case")]
     pub enum ChangeReason {
-        /// The node stored it when the trace began.
+        /// The node stored it before it was observed.
         Earlier,
         Write,
         Handoff,
@@ -96,6 +96,8 @@ api! {
         pub reason: ChangeReason,
         /// The other node that took part, if there was one.
         pub peer: Option<u32>,
+        /// That node or, if it has only passed on a read's response, the replica that had the version.
+        pub source: Option<u32>,
     }
 
     #[derive(Default)]
@@ -158,6 +160,9 @@ api! {
         pub answered_ms: Option<f64>,
         /// When a response without a version arrived. It may be counted later, or never.
         pub empty_ms: Option<f64>,
+        /// When the caller gave up waiting for a response.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub timed_out_ms: Option<f64>,
         pub is_refused: bool,
         /// The node's response to a read.
         pub versions: Vec<u32>,

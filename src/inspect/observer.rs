@@ -2,37 +2,36 @@
 
 use base64ct::{Base64Unpadded, Encoding as _};
 
+use crate::api::{self, Membership};
 use crate::api::observer::{
-    KeyReport, NodeReport, PacketMessage, Receipt, ReportedCopy, ReportedVersion, ReportedView,
-    RingSettings, TraceDetail, TraceEvent, TracedMessage,
+    KeyPage, KeyReport, NodeReport, PacketMessage, PagedKey, Receipt, ReportedCopy,
+    ReportedVersion, ReportedView, RingSettings,
 };
-use crate::api::{Membership, OpKind, Outcome};
 use crate::base::blob::Key;
-use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::data::version::{Causality, Clock, Content, Dot, Version, Versioning};
-use crate::describe::kind::MessageKind;
-use crate::describe::notice::{Names, of_notice};
+use crate::describe::notice::Names;
 use crate::describe::versions::version;
-use crate::host::Host;
-use crate::host::trace::{Detail, Event, Excerpt, Exchange, Hop, exchange_of};
+use crate::host::trace::{Entry, NAMED_MAX};
 use crate::inspect::peer::PeerView;
-use crate::protocol::message::Notice;
+use crate::observer::event::{Event, Exchange, Hop, Observation, Seen, VALUES_MAX};
+use crate::protocol::config::QuorumRule;
 use crate::wire::{self, FORMAT_VERSION};
+
+const PAGE_KEYS_MAX: usize = 32;
 
 /// What an observer wants to know.
 pub(crate) struct Query<'q> {
-    pub key: Option<&'q str>,
+    pub keys: &'q [Key],
     /// The id of the first event to report.
     pub from_event: u64,
     /// The digest of the view that the observer has.
     pub view_digest: &'q str,
 }
 
-/// Makes the host record its steps, and all changes of `key`, for the next few seconds.
-pub(crate) fn watch(host: &mut Host, now: Instant, key: Option<&str>) {
-    let key = key.map(|key| Key::new(key.as_bytes()));
-    host.watch(now, key.as_ref(), |message| MessageKind::of(message) as u8);
+/// Returns the keys that an observer has named, as far as one report covers them.
+pub(crate) fn named_keys(names: &[String]) -> Vec<Key> {
+    names.iter().take(NAMED_MAX).map(|name| Key::new(name.as_bytes())).collect()
 }
 
 impl PeerView<'_> {
@@ -45,7 +44,8 @@ impl PeerView<'_> {
             Some(_) if node.is_gone() => Membership::Removed,
             Some(_) => Membership::Leaving,
         };
-        let events = trace.into_iter().flat_map(|trace| trace.events(query.from_event));
+        let entries: Vec<&Entry> =
+ trace.into_iter().flat_map(|trace| trace.entries(query.from_event)).collect();
         NodeReport {
             now_ms: now.as_ms_f64(),
             membership,
@@ -59,8 +59,9 @@ impl PeerView<'_> {
             stranded: self.stranded(),
             view: (view_digest != query.view_digest).then(|| self.reported_view()),
             view_digest,
-            key: query.key.map(|key| self.key_report(key)),
-            events: events.map(|event| self.trace_event(event)).collect(),
+            named: query.keys.iter().map(|key| self.key_report(key)).collect(),
+            observation: encode(&self.observation(&entries, query.keys)),
+            events_ms: entries.iter().map(|entry| entry.at.as_ms_f64()).collect(),
             next_event: trace.map_or(0, |trace| trace.next_id()),
         }
     }
@@ -99,87 +100,76 @@ impl PeerView<'_> {
         }
     }
 
-    fn key_report(&self, name: &str) -> KeyReport {
-        let (key, ring) = (Key::new(name.as_bytes()), self.host.view().ring());
+    /// Returns the page of the node's own keys that follows a cursor. The first has an empty one.
+    pub(crate) fn key_page(&self, cursor: &str) -> Option<KeyPage> {
+        let after = Base64Unpadded::decode_vec(cursor).ok()?;
+        let after = (!after.is_empty()).then(|| Key::new(&after));
+        let mut keys = self.host.keys_after(after.as_ref(), PAGE_KEYS_MAX + 1);
+        let has_more = keys.len() > PAGE_KEYS_MAX;
+        keys.truncate(PAGE_KEYS_MAX);
+        let paged = |key: &Key| PagedKey { key: key.bytes().into(), copies: self.copies(key) };
+        let last = keys.last().filter(|_| has_more);
+        Some(KeyPage {
+            cursor: last.map(|key| Base64Unpadded::encode_string(key.bytes())),
+            keys: keys.iter().map(paged).collect(),
+        })
+    }
+
+    fn key_report(&self, key: &Key) -> KeyReport {
+        let ring = self.host.view().ring();
         let partition = ring.partition_of(key.position());
         KeyReport {
-            key: name.into(),
+            key: String::from_utf8_lossy(key.bytes()).into_owned(),
             angle: key.position().turn(),
             partition: partition.0,
             replicas: ring.homes(partition).iter().map(|node| node.0).collect(),
-            copies: self.copies(&self.host.copies(&key)),
+            copies: self.copies(key),
         }
     }
 
-    fn copies(&self, excerpts: &[Excerpt]) -> Vec<ReportedCopy> {
-        excerpts.iter().map(|excerpt| self.copy(excerpt)).collect()
-    }
-
-    fn copy(&self, excerpt: &Excerpt) -> ReportedCopy {
-        let reported = |one: &Version| ReportedVersion {
-            stamp: encode_stamp(excerpt.versioning, one),
-            version: version(self, one),
+    fn copies(&self, key: &Key) -> Vec<ReportedCopy> {
+        let reported = |seen: &Seen| ReportedVersion {
+            stamp: encode(&(self.config().versioning, &seen.version.clock, seen.version.dot)),
+            version: api::Version { id: format!("{:016x}", seen.id), ..version(self, &seen.version) },
         };
-        ReportedCopy {
-            hint_for: excerpt.hint_for.map(|node| node.0),
-            versions: excerpt.versions.iter().map(reported).collect(),
-            omitted: excerpt.omitted,
-        }
+        let copies = self.host.copies(key).into_iter().map(|mut held| {
+            let omitted = held.versions.len().saturating_sub(VALUES_MAX);
+            held.versions.truncate(VALUES_MAX);
+            Seen::shorten(&mut held.versions);
+            let versions = held.versions.iter().map(reported).collect();
+            ReportedCopy { hint_for: held.hint_for.map(|owner| owner.0), versions, omitted }
+        });
+        copies.collect()
     }
 
-    fn trace_event(&self, event: &Event) -> TraceEvent {
-        let exchange = event.exchange.map(|exchange| exchange_name(exchange, self.host.id()));
-        let detail = self.trace_detail(&event.detail);
-        TraceEvent { id: event.id, at_ms: event.at.as_ms_f64(), exchange, detail }
-    }
-
-    fn trace_detail(&self, detail: &Detail) -> TraceDetail {
-        match detail {
-            Detail::Request { number, key, content } => {
-                let (op, value) = match content {
-                    None => (OpKind::Get, None),
-                    Some(content) if content.is_tombstone => (OpKind::Delete, None),
-                    Some(content) => (OpKind::Put, Some(content.value[..].into())),
-                };
-                TraceDetail::Request { number: *number, op, key: key.bytes().into(), value }
-            }
-            Detail::Reply { latency, result } => {
-                let (outcome, error, found) = match result {
-                    Ok(found) => (Outcome::Ok, None, found.as_ref().map(|one| self.copy(one))),
-                    Err(failure) => {
-                        let is_definite = failure.is_definite();
-                        let outcome = if is_definite { Outcome::Refused } else { Outcome::Timeout };
-                        (outcome, Some(self.failure_text(failure)), None)
-                    }
-                };
-                TraceDetail::Response { outcome, latency_ms: latency.as_ms_f64(), error, found }
-            }
-            Detail::Send(hop) => TraceDetail::Send { message: message(hop) },
-            Detail::Receive(hop) => TraceDetail::Receive { message: message(hop) },
-            Detail::Change { key, before, after } => TraceDetail::Change {
-                key: key.bytes().into(),
-                before: self.copies(before),
-                after: self.copies(after),
-            },
-            Detail::Notice { notice: Notice::Coordinates { need, .. }, .. } => {
-                TraceDetail::Quorum { need: *need }
-            }
-            Detail::Notice { notice: Notice::Acknowledged { replica, .. }, .. } => {
-                let stands_in_for = replica.stands_in_for.map(|node| node.0);
-                TraceDetail::Acknowledgement { node: replica.node.0, stands_in_for }
-            }
-            Detail::Notice { notice, source, evidence } => {
-                let description = of_notice(self, self.host.id(), notice);
-                let about = description.peer.map(|node| node.0);
-                let source = source.as_ref().map(message);
-                TraceDetail::Notice {
-                    kind: description.kind,
-                    about,
-                    source,
-                    by: evidence.map(Into::into),
+    fn observation(&self, entries: &[&Entry], keys: &[Key]) -> Observation {
+        let mut actors = Vec::new();
+        let mut add_actors = |versions: &[Seen]| {
+            for (actor, _) in versions.iter().flat_map(|seen| seen.version.clock.counters()) {
+                if actors.iter().all(|&(known, ..)| known != actor) {
+                    actors.push((actor, self.name(actor.node), self.host.nth_actor(actor)));
                 }
             }
+        };
+        let mut events: Vec<_> = entries.iter().map(|it| (it.exchange, it.event.clone())).collect();
+        for (_, event) in &mut events {
+            event.records().into_iter().for_each(|versions| add_actors(versions));
+            if let Event::Reply { result: Err(failure), error, .. } = event {
+                *error = self.failure_text(failure);
+            }
         }
+        let ring = self.host.view().ring();
+        let keys = keys.iter().map(|key| {
+            let mut copies = self.host.copies(key);
+            for held in &mut copies {
+                Seen::shorten(&mut held.versions);
+                add_actors(&held.versions);
+            }
+            (key.clone(), ring.homes(ring.partition_of(key.position())).to_vec(), copies)
+        });
+        let (keys, config) = (keys.collect(), self.config());
+        let is_sloppy = config.quorum == QuorumRule::Sloppy;
+        Observation { versioning: config.versioning, is_sloppy, actors, events, keys }
     }
 }
 
@@ -190,47 +180,26 @@ pub(crate) fn describe_packet(packet: &[u8]) -> Vec<PacketMessage> {
     while let Ok((header, body, after)) = wire::split(rest) {
         rest = after;
         let Ok(wire::Body::Node(decoded)) = wire::decode_body(body) else { continue };
-        let Some(exchange) = exchange_of(&decoded) else { continue };
-        let hop = Hop::new(header.to, MessageKind::of(&decoded) as u8, &decoded);
-        let exchange = exchange_name(exchange, header.from);
-        messages.push(PacketMessage { exchange, message: message(&hop) });
+        let Some(exchange) = Exchange::of(&decoded) else { continue };
+        let message = Hop::to(header.to, &decoded).describe();
+        messages.push(PacketMessage { exchange: exchange.name(header.from), message });
     }
     messages
 }
 
-fn exchange_name(exchange: Exchange, NodeId(own): NodeId) -> String {
-    match exchange {
-        Exchange::Request(id) => format!("request {id}"),
-        Exchange::Refusal(id) => format!("request {own:x}/{id}"),
-        Exchange::Handoff(id) => format!("handoff {id}"),
-        Exchange::Repair(id) => format!("repair {own:x}/{id}"),
-    }
+fn encode(value: &impl serde::Serialize) -> String {
+    let bytes = postcard::to_allocvec(value).expect("a vector has room for any value");
+    Base64Unpadded::encode_string(&bytes)
 }
 
-fn message(hop: &Hop) -> TracedMessage {
-    TracedMessage {
-        peer: hop.peer.0,
-        kind: hop.kind,
-        key: hop.key.as_ref().map(|key| key.bytes().into()),
-        hint_for: hop.hint_for.map(|node| node.0),
-    }
-}
-
-fn encode_stamp(versioning: Versioning, version: &Version) -> String {
-    let bytes = postcard::to_allocvec(&(versioning, &version.clock, version.dot));
-    Base64Unpadded::encode_string(&bytes.expect("a vector has room for any clock"))
+pub(crate) fn decode_observation(text: &str) -> Option<Observation> {
+    postcard::from_bytes(&Base64Unpadded::decode_vec(text).ok()?).ok()
 }
 
 fn decode_stamp(stamp: &str) -> Option<(Versioning, Version)> {
     let bytes = Base64Unpadded::decode_vec(stamp).ok()?;
     let (versioning, clock, dot): (Versioning, Clock, Dot) = postcard::from_bytes(&bytes).ok()?;
     Some((versioning, Version::made_by(dot, clock, Content::default().into())))
-}
-
-/// Returns the dot of a reported version, if the ring uses dotted version vectors.
-pub(crate) fn dot_of(stamp: &str) -> Option<Dot> {
-    let (versioning, version) = decode_stamp(stamp)?;
-    (versioning == Versioning::Dotted).then_some(version.dot)
 }
 
 /// Returns the stamps of the versions that no other supersedes. Invalid stamps are left out.

@@ -274,6 +274,6 @@ fn note_sent(to: NodeId, request: RequestId, records: &Chunk, out: &mut Outbox) 
     for (key, record) in records {
         let bytes = (key.bytes().len() + record.bytes()) as u32;
         out.notice(|| Notice::RecordSent { to, key: key.clone(), bytes });
-        out.hands_on(key, to, None, Cause::own(Mechanism::AntiEntropy, request));
+        out.hands_on(key, to, Cause::own(Mechanism::AntiEntropy, request));
     }
 }

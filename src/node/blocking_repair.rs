@@ -119,7 +119,7 @@ impl Node {
                 continue;
             }
             out.notice(|| Notice::ReadRepair { request, key: key.clone(), node });
-            out.hands_on(&key, node, None, Cause { peer, ..cause });
+            out.hands_on(&key, node, Cause { peer, ..cause });
             if node == self.id {
                 is_own_stale = true;
                 continue;

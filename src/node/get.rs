@@ -216,7 +216,7 @@ impl Node {
         let stale: SmallVec<[(NodeId, Record); 4]> = op.repairs().filter(is_due).collect();
         let cause = Cause::own(Mechanism::ReadRepair, request);
         for &(node, _) in &stale {
-            out.hands_on(&key, node, None, Cause { peer: op.source_for(node), ..cause });
+            out.hands_on(&key, node, Cause { peer: op.source_for(node), ..cause });
         }
         let is_oversized = op.merged().as_ref().is_some_and(|merged| !merged.fits());
         match op.tally.is_unanimous() {

@@ -117,7 +117,7 @@ impl Node {
             let id = StepId { kind: Kind::Handoff, sequence: delivery.sequence };
             self.on_step_sent(now, delivery.target, id, key.bytes().len() + siblings.bytes());
             let cause = Cause::own(Mechanism::Handoff, request);
-            out.hands_on(&key, delivery.target, None, cause);
+            out.hands_on(&key, delivery.target, cause);
             if is_planted(Fault::HintDeletedTooSoon) {
                 self.hints.remove(delivery.target, &key);
                 out.change(&key, Some(delivery.target), None, &cause);

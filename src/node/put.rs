@@ -102,13 +102,12 @@ impl Node {
         let running = Running { origin, key: key.clone(), partition, homes, deadline, kind };
         let sequence = self.begin(now, running, need, replicas, out);
         for replica in recipients(replicas, self.id) {
-            let stands_in_for = self.asked_as(partition, replica);
-            out.hands_on(key, replica.node, stands_in_for, cause);
+            out.hands_on(key, replica.node, cause);
             let store = Message::Store {
                 request,
                 key: key.clone(),
                 siblings: record.clone(),
-                stands_in_for,
+                stands_in_for: self.asked_as(partition, replica),
                 is_durable: durable == Some(replica.node),
             };
             out.send(replica.node, store);

@@ -301,7 +301,7 @@ impl Node {
                 op.tally.ask(next);
                 let siblings = op.record.clone();
                 let is_durable = op.durable == Some(next.node);
-                out.hands_on(&key, next.node, stands_in_for, Cause::own(Mechanism::Write, request));
+                out.hands_on(&key, next.node, Cause::own(Mechanism::Write, request));
                 Message::Store { request, key, siblings, stands_in_for, is_durable }
             }
             Kind::Get(op) => {

@@ -4,16 +4,25 @@ use super::Host;
 use crate::api::gossip::GossipReport;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
+use crate::base::map::Map;
 use crate::base::time::Instant;
 use crate::gossip_log::rules_of;
-use crate::host::trace::{Excerpt, LEASE, Trace, excerpts};
+use crate::host::trace::{LEASE, Trace, copies};
+use crate::observer::event::Held;
 use crate::protocol::config::QuorumRule;
-use crate::protocol::message::{ClientReply, Message, Notice, Origin};
+use crate::protocol::message::{ClientReply, Notice, Origin};
 
 impl Host {
-    /// Records the node's steps for the next few seconds. `kind_of` classifies messages.
-    pub(crate) fn watch(&mut self, now: Instant, key: Option<&Key>, kind_of: fn(&Message) -> u8) {
-        self.trace.get_or_insert_with(|| Box::new(Trace::new(now, kind_of))).renew(now, key);
+    /// Records the node's steps for the next few seconds.
+    pub(crate) fn watch(&mut self, now: Instant, keys: &[Key]) {
+        self.trace.get_or_insert_with(|| Box::new(Trace::new(now))).renew(now, keys);
+    }
+
+    /// Tells observers what the sender of the latest request calls it and its client.
+    pub(crate) fn label_request(&mut self, number: u64, client: Option<String>, tag: Option<u32>) {
+        if let Some(trace) = &mut self.trace {
+            trace.label(number, client, tag);
+        }
     }
 
     /// Returns what the node has learned about another, from an event on, and records that node's
@@ -41,8 +50,23 @@ impl Host {
     }
 
     /// Returns the node's replica of a key, and its hinted replicas.
-    pub(crate) fn copies(&self, key: &Key) -> Vec<Excerpt> {
-        excerpts(self.keeping.stored(), key)
+    pub(crate) fn copies(&self, key: &Key) -> Vec<Held> {
+        copies(self.keeping.stored(), key)
+    }
+
+    /// Returns the first keys after `after` of which the node has a replica or a hint.
+    pub(crate) fn keys_after(&self, after: Option<&Key>, count: usize) -> Vec<Key> {
+        let stored = self.keeping.stored();
+        let hints = stored.hints.targets().flat_map(|(_, hints)| hints.keys());
+        let all = stored.records.iter().map(|(key, _)| key).chain(hints);
+        let mut first = Map::default();
+        for key in all.filter(|&key| after.is_none_or(|after| key > after)) {
+            first.insert(key.clone(), ());
+            if first.len() > count {
+                first.pop_last();
+            }
+        }
+        first.keys().cloned().collect()
     }
 
     /// Returns the nodes that made up the quorum of a recent request, in the order of their

@@ -51,7 +51,7 @@ pub enum Detail {
     Changed { key: Key, hint_for: Option<NodeId>, record: Option<Record>, cause: Cause },
     /// The node sends a record. For a read repair, `to` may be the node itself, and the cause's
     /// peer is the replica whose response had the missing version.
-    HandsOn { key: Key, to: NodeId, hint_for: Option<NodeId>, cause: Cause },
+    HandsOn { key: Key, to: NodeId, cause: Cause },
     /// A node has not responded in time to a client's request that this node runs.
     TimedOut { request: RequestId, node: NodeId },
 }

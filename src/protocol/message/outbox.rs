@@ -100,8 +100,8 @@ impl Outbox {
 
     /// Tells an observer that the node sends its record of a key.
     #[inline(always)]
-    pub fn hands_on(&mut self, key: &Key, to: NodeId, hint_for: Option<NodeId>, cause: Cause) {
-        self.detail(|| Detail::HandsOn { key: key.clone(), to, hint_for, cause });
+    pub fn hands_on(&mut self, key: &Key, to: NodeId, cause: Cause) {
+        self.detail(|| Detail::HandsOn { key: key.clone(), to, cause });
     }
 
     /// Removes the details, once the observer has read them.

@@ -5,16 +5,29 @@ use wasm_bindgen::prelude::*;
 use super::Peer;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
-use crate::inspect::observer::{Query, describe_packet, dot_of, newest, watch};
+use crate::inspect::observer::{Query, describe_packet, named_keys, newest};
 use crate::inspect::peer::PeerView;
 use crate::wasm::{clock, said, to_js};
 use crate::wire;
 
 #[wasm_bindgen]
 impl Peer {
-    /// Records the node's events, and every change of `key`, for the next five seconds.
-    pub fn watch(&mut self, key: Option<String>) {
-        watch(&mut self.host, clock::now().monotonic, key.as_deref());
+    /// Records the node's events, and every change of these keys, for the next five seconds.
+    pub fn watch(&mut self, keys: Vec<String>) {
+        self.host.watch(clock::now().monotonic, &named_keys(&keys));
+    }
+
+    /// Tells observers what the sender of the latest request calls it and its client.
+    #[wasm_bindgen(js_name = labelRequest)]
+    pub fn label_request(&mut self, number: f64, client: Option<String>, tag: Option<u32>) {
+        self.host.label_request(number as u64, client, tag);
+    }
+
+    /// Returns the page of the node's own keys that follows a cursor. The first has an empty one.
+    #[wasm_bindgen(js_name = keyPage, unchecked_return_type = "KeyPage")]
+    pub fn key_page(&self, cursor: &str) -> Result<JsValue, JsError> {
+        let page = PeerView::new(&self.host).key_page(cursor);
+        to_js(&page.ok_or_else(|| said("page: allowed the cursor of a page, or an empty string"))?)
     }
 
     /// Returns the node's state, and its recorded events from an id on. The view is left out if it
@@ -22,11 +35,11 @@ impl Peer {
     #[wasm_bindgen(unchecked_return_type = "NodeReport")]
     pub fn report(
         &self,
-        key: Option<String>,
+        keys: Vec<String>,
         from_event: f64,
         view_digest: &str,
     ) -> Result<JsValue, JsError> {
-        let query = Query { key: key.as_deref(), from_event: from_event as u64, view_digest };
+        let query = Query { keys: &named_keys(&keys), from_event: from_event as u64, view_digest };
         to_js(&PeerView::new(&self.host).report(clock::now().monotonic, &query))
     }
 
@@ -61,13 +74,6 @@ impl Peer {
 #[wasm_bindgen(js_name = newestVersions)]
 pub fn newest_versions(stamps: Vec<String>) -> Vec<String> {
     newest(&stamps)
-}
-
-/// Returns the node and the counter of a reported version's dot. It is empty unless the ring uses
-/// dotted version vectors.
-#[wasm_bindgen(js_name = dotOf)]
-pub fn dot(stamp: &str) -> Vec<f64> {
-    dot_of(stamp).map_or(Vec::new(), |dot| vec![dot.actor.node.0.into(), dot.counter as f64])
 }
 
 /// Returns a key's MD5 hash in hex.

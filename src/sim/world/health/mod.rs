@@ -52,7 +52,7 @@ pub(super) use gossip_tap::GossipTap;
 use history::History;
 pub(crate) use history::Series;
 use requests::Requests;
-pub(super) use tap::{Handled, Tap};
+pub(super) use tap::Tap;
 
 /// The interval between two checks.
 const TICK: Span = Span::from_ms(100);
@@ -131,7 +131,7 @@ impl Monitor {
         let mechanism = Mechanism::of(input);
         out.is_watched = self.tap.is_some();
         if let Some(tap) = &mut self.tap {
-            tap.on_input(node, input, mechanism);
+            tap.on_input(node, input);
         }
         self.news.tracker(node).on_input(input);
         mechanism
@@ -181,9 +181,6 @@ impl Monitor {
     /// Call it when a node issues a write, and again when the write becomes durable.
     #[inline(never)]
     pub(super) fn on_write(&mut self, write: &Write, by: Option<(NodeId, Mechanism)>) {
-        if let (Some(tap), Some(_)) = (&mut self.tap, by) {
-            tap.on_write(write);
-        }
         match (write, by) {
             (Write::Record { key, .. }, Some((node, mechanism))) => {
                 self.census.on_write(node, key, mechanism);

@@ -1,14 +1,12 @@
 //! Collects what a replay needs to know of one event, and the log does not keep.
 
-use super::census::Mechanism;
 use super::gossip_tap::GossipTap;
 use crate::api::traces::ReturnedItem;
-use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::data::version::Version;
 use crate::node::NodeView;
-use crate::protocol::message::{Detail, Input, Message, Notice, Outbox, Write};
+use crate::protocol::message::{Detail, Input, Message, Notice, Outbox};
 
 /// The replay empties it after each event.
 #[derive(Clone, Debug, Default)]
@@ -29,16 +27,11 @@ pub(in crate::sim::world) struct Handled {
     pub node: NodeId,
     /// The sender and the message, if the input was one.
     pub received: Option<(NodeId, Message)>,
-    pub mechanism: Mechanism,
     pub details: Vec<Detail>,
-    /// The keys whose records or hints the node has changed.
-    pub keys: Vec<Key>,
-    /// How many of those changes store a replica.
-    pub records: usize,
 }
 
 impl Tap {
-    pub fn on_input(&mut self, node: NodeId, input: &Input, mechanism: Mechanism) {
+    pub fn on_input(&mut self, node: NodeId, input: &Input) {
         if let Some(gossip) = &mut self.gossip {
             gossip.on_input(node, input);
         }
@@ -46,14 +39,7 @@ impl Tap {
             Input::Receive { from, message } => Some((*from, message.clone())),
             _ => None,
         };
-        self.handled.push(Handled {
-            node,
-            received,
-            mechanism,
-            details: Vec::new(),
-            keys: Vec::new(),
-            records: 0,
-        });
+        self.handled.push(Handled { node, received, details: Vec::new() });
     }
 
     pub fn on_output(&mut self, node: NodeId, at: Instant, out: &Outbox, view: NodeView<'_>) {
@@ -62,19 +48,6 @@ impl Tap {
         }
         if let Some(handled) = self.handled.last_mut() {
             handled.details.extend(out.notices.iter().filter_map(Notice::detail).cloned());
-        }
-    }
-
-    pub fn on_write(&mut self, write: &Write) {
-        if let Write::Record { key, .. }
-        | Write::RecordGone { key }
-        | Write::Hint { key, .. }
-        | Write::HintGone { key, .. }
-        | Write::Grave { key, .. } = write
-            && let Some(handled) = self.handled.last_mut()
-        {
-            handled.keys.push(key.clone());
-            handled.records += usize::from(matches!(write, Write::Record { .. }));
         }
     }
 

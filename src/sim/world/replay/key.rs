@@ -1,14 +1,17 @@
-//! Records what each node stores of one key over time, and the requests for that key.
+//! Passes the events of one key to the observer, and adds what only the simulator knows.
 
 use super::findings::Findings;
-use super::requests::Requests;
-use super::step::{Step, text};
-use super::versions::Versions;
-use crate::api::traces::{ChangeReason, KeyTrace, TracedChange, TracedPlacement};
+use super::requests;
+use super::step::Step;
+use crate::api::traces::{ChangeReason, Finding, KeyTrace};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
-use crate::data::version::{Record, Versioning};
+use crate::data::version::Versioning;
+use crate::describe::notice::Names;
+use crate::observer::event::{Event, Held, Seen};
+use crate::observer::key::{KeyObserver, Moment};
+use crate::protocol::message::Detail;
 use crate::sim::log::What;
 use crate::sim::verbs::Command;
 use crate::sim::verbs::crash::DiskFate;
@@ -17,82 +20,68 @@ use crate::sim::world::World;
 /// The most changes and requests together. Ten hours of one of the shop's carts need about 20,000.
 const ENTRIES_MAX: usize = 30_000;
 
-/// A node's own replica, or one of its hints.
-struct Held {
-    node: NodeId,
-    hint_for: Option<NodeId>,
-    record: Record,
-}
-
 pub(crate) struct KeyRecorder {
-    key: Key,
-    /// Without its versions, requests and findings.
-    trace: KeyTrace,
-    versions: Versions,
-    requests: Requests,
+    observer: KeyObserver,
     findings: Findings,
-    held: Vec<Held>,
+    from_ms: f64,
+    to_ms: f64,
+    due: Vec<u32>,
 }
 
 impl KeyRecorder {
     pub fn new(key: Key, versioning: Versioning) -> KeyRecorder {
-        KeyRecorder {
-            trace: KeyTrace { key: text(&key), ..KeyTrace::default() },
-            versions: Versions::new(versioning),
-            requests: Requests::new(key.clone()),
-            findings: Findings::default(),
-            held: Vec::new(),
-            key,
-        }
+        let (observer, findings) = (KeyObserver::new(key, versioning), Findings::default());
+        KeyRecorder { observer, findings, from_ms: 0.0, to_ms: 0.0, due: Vec::new() }
     }
 
     pub fn trace(&self) -> KeyTrace {
-        let requests = self.requests.traced(&self.versions);
-        let mut findings = self.findings.all(&requests);
-        findings.extend(self.requests.repeated_writes());
-        KeyTrace {
-            is_truncated: self.is_full(),
-            versions: self.versions.traced.clone(),
-            requests,
-            findings,
-            ..self.trace.clone()
+        let trace = self.observer.trace();
+        let mut findings = self.findings.all(&trace.requests);
+        for request in self.observer.requests.iter().filter(|request| request.dots.len() > 1) {
+            let coordinators = request.dots.iter().map(|(node, _)| node.0).collect();
+            findings.push(Finding::RepeatedWrite { op: request.traced.op, coordinators });
         }
+        let (from_ms, to_ms, due) = (self.from_ms, self.to_ms, self.due.clone());
+        KeyTrace { from_ms, to_ms, is_truncated: self.is_full(), due, findings, ..trace }
     }
 
     pub(super) fn is_full(&self) -> bool {
-        self.trace.changes.len() + self.requests.len() >= ENTRIES_MAX
+        self.observer.entries() >= ENTRIES_MAX
     }
 
     pub(super) fn start(&mut self, world: &World) {
-        self.trace.from_ms = world.now.as_ms_f64();
-        self.record_placement(world);
-        world.nodes().for_each(|node| self.record_node(world, node, (ChangeReason::Earlier, None)));
+        self.from_ms = world.now.as_ms_f64();
+        self.observer.on_placement(self.from_ms, world.replicas_of(&self.observer.key));
+        world.nodes().for_each(|node| self.read_node(world, node, ChangeReason::Earlier));
         self.end(world);
     }
 
     /// Makes the trace reach up to the world's present. It may be extended afterwards.
     pub(super) fn end(&mut self, world: &World) {
-        let due = world.seen.oracle.owed().of_key(&self.key);
-        self.trace.due = due.iter().map(|write| self.versions.number(&write.version)).collect();
-        self.versions.describe(world);
-        self.findings.end(world, Instant::from_ms_f64(self.trace.from_ms), &self.key);
-        self.trace.to_ms = world.now.as_ms_f64();
+        let KeyObserver { key, versions, .. } = &mut self.observer;
+        let due = world.seen.oracle.owed().of_key(key).iter();
+        self.due = due.map(|write| versions.number(&Seen::of(&write.version))).collect();
+        versions.describe(&|actor| world.actor_name(actor));
+        self.findings.end(world, Instant::from_ms_f64(self.from_ms), key);
+        self.to_ms = world.now.as_ms_f64();
     }
 
     pub(super) fn record(&mut self, step: &Step<'_>) {
+        let &Step { world, at_ms, .. } = step;
         // A coordinator reads its own copy before this step can change it.
-        let stored = |node: NodeId| {
-            let mut records = self.held.iter().filter(|it| it.node == node).map(|it| &it.record);
-            let mut merged = records.next()?.clone();
-            records.for_each(|record| _ = merged.join(record));
-            Some(merged)
-        };
-        self.requests.record(step, &mut self.versions, &stored);
-        self.findings.record(step, &self.key);
-        self.record_placement(step.world);
+        requests::record(&mut self.observer, step);
+        self.findings.record(step, &self.observer.key);
+        self.observer.on_placement(at_ms, world.replicas_of(&self.observer.key));
         for handled in &step.tap.handled {
-            if handled.keys.contains(&self.key) {
-                self.record_node(step.world, handled.node, step.reason(handled, &self.key));
+            let moment = Moment { node: handled.node, at_ms, event: 0 };
+            for detail in &handled.details {
+                let op = match detail {
+                    Detail::TimedOut { request, .. } => world.op_served(handled.node, *request),
+                    Detail::Changed { key, .. } | Detail::HandsOn { key, .. }
+                        if *key == self.observer.key => None,
+                    _ => continue,
+                };
+                self.observer.on_event(moment, op, &Event::of_detail(detail));
             }
         }
         for (node, fate) in step.events.iter().filter_map(|event| crash_in(&event.what)) {
@@ -101,41 +90,20 @@ impl KeyRecorder {
                 DiskFate::Lose => ChangeReason::LostDisk,
                 DiskFate::Old => ChangeReason::Backup,
             };
-            self.record_node(step.world, node, (reason, None));
+            self.read_node(world, node, reason);
         }
     }
 
-    fn record_placement(&mut self, world: &World) {
-        let replicas = world.replicas_of(&self.key).iter().map(|node| node.0);
-        let is_same = |last: &TracedPlacement| replicas.clone().eq(last.replicas.iter().copied());
-        if !self.trace.placements.last().is_some_and(is_same) {
-            let at_ms = world.now.as_ms_f64();
-            self.trace.placements.push(TracedPlacement { at_ms, replicas: replicas.collect() });
-        }
-    }
-
-    /// Records how the node's copies differ from those that it had before.
-    fn record_node(&mut self, world: &World, node: NodeId, why: (ChangeReason, Option<NodeId>)) {
-        let before: Vec<Held> = self.held.extract_if(.., |held| held.node == node).collect();
-        let now = held_by(world, node, &self.key);
-        let gone = before.iter().filter(|old| now.iter().all(|new| new.hint_for != old.hint_for));
-        for &Held { hint_for, .. } in now.iter().chain(gone) {
-            let [old, versions] = [&before, &now].map(|all| {
-                let held = all.iter().find(|held| held.hint_for == hint_for);
-                self.versions.numbers(held.map_or(&[], |held| held.record.versions()))
-            });
-            if old.len() != versions.len() || old.iter().any(|it| !versions.contains(it)) {
-                self.trace.changes.push(TracedChange {
-                    at_ms: world.now.as_ms_f64(),
-                    node: node.0,
-                    hint_for: hint_for.map(|target| target.0),
-                    versions,
-                    reason: why.0,
-                    peer: why.1.map(|peer| peer.0),
-                });
-            }
-        }
-        self.held.extend(now);
+    /// Passes on the copies in a node's memory or, if it has crashed, on its disk.
+    fn read_node(&mut self, world: &World, node: NodeId, reason: ChangeReason) {
+        let key = &self.observer.key;
+        let own = match world.view(node) {
+            Some(view) => view.store().get(view.ring().partition_of(key.position()), key),
+            None => world.machine(node).disk.stored.records.get(key),
+        };
+        let copies = Held::all(own, world.hint_store(node), key);
+        let moment = Moment { node, at_ms: world.now.as_ms_f64(), event: 0 };
+        self.observer.on_copies(moment, &copies, reason);
     }
 }
 
@@ -148,15 +116,4 @@ fn crash_in(event: &What) -> Option<(NodeId, DiskFate)> {
         &What::DiskFailed { node } => Some((node, DiskFate::Keep)),
         _ => None,
     }
-}
-
-/// Returns the copies in a node's memory or, if it has crashed, on its disk.
-fn held_by(world: &World, node: NodeId, key: &Key) -> Vec<Held> {
-    let own = match world.view(node) {
-        Some(view) => view.store().get(view.ring().partition_of(key.position()), key),
-        None => world.machine(node).disk.stored.records.get(key),
-    };
-    let hints = world.hint_store(node).targets().map(|(target, all)| (Some(target), all.get(key)));
-    let all = [(None, own)].into_iter().chain(hints);
-    all.filter_map(|(hint_for, it)| Some(Held { node, hint_for, record: it?.clone() })).collect()
 }

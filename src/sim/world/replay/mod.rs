@@ -9,7 +9,6 @@ mod key;
 mod recovery;
 mod requests;
 mod step;
-mod versions;
 mod waypoints;
 
 use crate::base::time::Instant;

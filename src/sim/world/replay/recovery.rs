@@ -5,7 +5,7 @@ use crate::api::traces::{RecoveryEvent, RecoveryTrace, RecoveryWork};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::map::Map;
-use crate::protocol::message::{Message, Notice};
+use crate::protocol::message::{Cause, Detail, Mechanism, Message, Notice};
 use crate::sim::log::What;
 
 const EVENTS_MAX: usize = 5_000;
@@ -58,11 +58,14 @@ impl RecoveryRecorder {
             }
         }
         for handled in &step.tap.handled {
-            match &handled.received {
-                Some((from, Message::Repair { .. })) if handled.records > 0 => {
+            for detail in &handled.details {
+                if let Detail::Changed { cause: Cause { mechanism, peer: Some(from), .. }, .. } = detail
+                    && *mechanism == Mechanism::ReadRepair
+                {
                     trace.events.push(one(RecoveryWork::Repair, from.0, handled.node.0));
                 }
-                Some((from, Message::Transfer { range, records, .. })) if has_accepted => {
+            }
+                if let Some((from, Message::Transfer { range, records, .. })) = &handled.received && has_accepted {
                     let new = records.iter().filter(|(key, _)| {
                         transferred.insert((handled.node, key.clone()), ()).is_none()
                     });
@@ -73,8 +76,6 @@ impl RecoveryRecorder {
                         ..one(RecoveryWork::Transfer, from.0, handled.node.0)
                     });
                 }
-                _ => {}
-            }
         }
     }
 }

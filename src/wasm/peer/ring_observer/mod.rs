@@ -2,6 +2,7 @@
 
 mod faults;
 mod gossip;
+mod keys;
 
 use wasm_bindgen::prelude::*;
 
@@ -12,6 +13,7 @@ use wasm_bindgen::prelude::*;
 pub struct RingObserver {
     faults: faults::State,
     gossip: gossip::State,
+    reports: crate::observer::reports::ReportObserver,
 }
 
 #[wasm_bindgen]
