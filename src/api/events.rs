@@ -46,10 +46,17 @@ api! {
         /// Whether a failed operation certainly had no effect.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub definite: Option<bool>,
+        /// Set if it has failed without a word from `via`, which was down or did not respond in time.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub is_unanswered: Option<bool>,
         pub need: u32,
         pub got: usize,
         pub answers: Vec<Answer>,
         pub versions: Vec<Version>,
+        /// The ids of the versions that a write has made, acknowledged or not: one for each of its
+        /// coordinators. Absent for a get, and if real nodes have not reported it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub made: Option<Vec<String>>,
         /// The read missed a write that was acknowledged before it began.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub stale: Option<bool>,

@@ -161,6 +161,8 @@ api! {
 
     /// An acknowledged write that no longer exists.
     pub struct LostWrite {
+        /// The id of its version.
+        pub id: String,
         pub key: String,
         /// Null for a delete.
         pub value: Option<Value>,

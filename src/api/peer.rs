@@ -120,6 +120,8 @@ api! {
         pub metadata: Entries<String>,
         pub deleted: bool,
         pub clock: Entries<u64>,
+        /// As in [`Version::id`].
+        pub id: String,
     }
 
     /// Frames accepted, sent and dropped, by reason.

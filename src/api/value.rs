@@ -23,7 +23,14 @@ api! {
         pub clock: Entries<u64>,
         #[serde(skip_serializing_if = "Option::is_none")]
         pub metadata: Option<Entries<String>>,
+        /// Identifies the version on every node, as 16 hex digits. No merge changes it.
+        pub id: String,
     }
+}
+
+/// Formats a version's id as 16 hex digits, because a JavaScript number cannot hold it.
+pub(crate) fn id_text(id: u64) -> String {
+    format!("{id:016x}")
 }
 
 impl From<&[u8]> for Value {

@@ -9,10 +9,11 @@ pub fn of_failure(failure: &Failure, config: &Config) -> String {
     let Failure { reason, needed, reached } = *failure;
     match reason {
         FailureReason::TooFewHealthy => {
-            let nodes = match config.quorum.counts_stand_ins() {
-                true => count(reached, "node"),
-                false => count(reached, "primary replica"),
-            };
+            let noun = if config.quorum.counts_stand_ins() { "node" } else { "primary replica" };
+            if reached == 0 {
+                return format!("the quorum is {needed}, but no {noun} appears to be up");
+            }
+            let nodes = count(reached, noun);
             let verb = if reached == 1 { "appears" } else { "appear" };
             format!("the quorum is {needed}, but only {nodes} {verb} to be up")
         }

@@ -1,7 +1,7 @@
 //! Converts versions and partitions to [`api`] types.
 
 use super::notice::Names;
-use crate::api::{self, Entries};
+use crate::api::{self, Entries, id_text};
 use crate::base::blob::Position;
 use crate::data::partitioning::Ends;
 use crate::data::ring::Ring;
@@ -18,6 +18,7 @@ pub fn version(names: &dyn Names, version: &Version) -> api::Version {
         deleted: is_tombstone.then_some(true),
         clock: clock(names, &version.clock),
         metadata: (!metadata.is_empty()).then(|| Entries(metadata.clone())),
+        id: id_text(version.id()),
     }
 }
 

@@ -58,6 +58,7 @@ impl<'h> PeerView<'h> {
             metadata: Entries(version.content.metadata.clone()),
             deleted: version.content.is_tombstone,
             clock: clock(self, &version.clock),
+            id: api::id_text(version.id()),
         }
     }
 

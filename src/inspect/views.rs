@@ -366,10 +366,12 @@ pub fn op(world: &World, op: &OpRecord) -> api::OpView {
         outcome: (&op.outcome).into(),
         error: error.map(str::to_owned),
         definite,
+        is_unanswered: op.is_unanswered.then_some(true),
         need: op.need,
         got: op.acknowledged.iter().filter(is_counted).count(),
         answers: op.acknowledged.iter().map(answer).collect(),
         versions: versions(world, &op.versions),
+        made: (op.kind != OpKind::Get).then(|| op.made().map(api::id_text).collect()),
         stale: op.is_stale.then_some(true),
     }
 }

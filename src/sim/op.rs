@@ -1,10 +1,12 @@
 //! A client's operation as the client, and the onlooker, see it.
 
+use smallvec::SmallVec;
+
 use crate::api::outcomes::RequestOutcome;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
-use crate::data::version::{Context, Version};
+use crate::data::version::{Content, Context, Dot, Version, version_id};
 use crate::protocol::config::QuorumRule;
 use crate::protocol::message::Replica;
 
@@ -23,6 +25,9 @@ pub struct OpRecord {
     pub context_of: Option<String>,
     /// What a put carried.
     pub value: Option<Vec<u8>>,
+    pub metadata: Vec<(String, String)>,
+    /// The dot that each coordinator of a write has given it.
+    pub dots: SmallVec<[Dot; 1]>,
     /// The answers that R or W asked for.
     pub need: u32,
     pub started: Instant,
@@ -30,6 +35,8 @@ pub struct OpRecord {
     pub asked: u64,
     pub finished: Option<Instant>,
     pub outcome: Outcome,
+    /// Whether it has failed without a word from `via`, which was down or did not respond in time.
+    pub is_unanswered: bool,
     /// Of a put the version it made; of a get what it returned.
     pub versions: Vec<Version>,
     /// A get that misses a version acknowledged before it began: onlookers know, no node does.
@@ -41,6 +48,16 @@ pub struct OpRecord {
 }
 
 impl OpRecord {
+    /// Returns the ids of the versions that a write has made, whether or not it was acknowledged.
+    pub fn made(&self) -> impl Iterator<Item = u64> {
+        let content = Content {
+            value: self.value.as_deref().unwrap_or_default().into(),
+            metadata: self.metadata.clone(),
+            is_tombstone: self.kind == OpKind::Delete,
+        };
+        self.dots.iter().map(move |&dot| version_id(dot, &content))
+    }
+
     /// For how many homes its coordinator has a copy, of the W that it was answered with: that of a
     /// home and that of who stands in for it become one, when the hint goes home (D28).
     pub fn copies(&self, by: NodeId) -> usize {
@@ -100,11 +117,14 @@ impl OpRecord {
             coordinator: None,
             context_of: None,
             value: None,
+            metadata: Vec::new(),
+            dots: SmallVec::new(),
             need,
             started,
             asked: 0,
             finished: None,
             outcome: Outcome::Pending,
+            is_unanswered: false,
             versions: Vec::new(),
             is_stale: false,
             context: None,

@@ -62,7 +62,7 @@ fn json_has_the_fields_of_the_design_in_their_order() {
     let put = ["outcome", "key", "coordinator", "started_ms", "latency_ms", "versions", "replicas"];
     assert_eq!(fields(&result["ops"]["p1"]), put);
     assert_eq!(result["ops"]["p1"]["started_ms"], 1000.0);
-    assert_eq!(fields(&result["ops"]["p1"]["versions"][0]), ["value", "clock"]);
+    assert_eq!(fields(&result["ops"]["p1"]["versions"][0]), ["value", "clock", "id"]);
     let node = ["state", "keys", "hints", "members", "suspects", "partitions", "merkle_root"];
     assert_eq!(fields(&result["nodes"]["A"]), node);
     assert_eq!(fields(&result["nodes"]), ["A", "B", "C", "D", "E", "F"]);
@@ -105,8 +105,10 @@ fn refusals_open_answers_bytes_and_metadata_are_shown_for_what_they_are() {
     assert_eq!((&refused["outcome"], &refused["definite"]), (&"refused".into(), &true.into()));
     assert!(refused["error"].as_str().expect("text").contains("node B"), "{refused}");
     assert_eq!(result["ops"]["g2"]["outcome"], "pending");
+    let id = result["ops"]["p1"]["versions"][0]["id"].as_str().expect("text");
+    assert!(id.len() == 16 && id.chars().all(|c| c.is_ascii_hexdigit()), "{id}");
     let version = serde_json::json!({
-        "value": { "base64": "/wA=" }, "clock": { "A": 1 }, "metadata": { "type": "bytes" }
+        "value": { "base64": "/wA=" }, "clock": { "A": 1 }, "metadata": { "type": "bytes" }, "id": id
     });
     assert_eq!(result["ops"]["p1"]["versions"], serde_json::json!([version]));
     let crashed = &result["nodes"]["B"];

@@ -39,6 +39,7 @@ impl World {
             client: put.client.clone(),
             context_of: put.context.clone(),
             value: (kind == OpKind::Put).then(|| put.content.value.to_vec()),
+            metadata: put.content.metadata.clone(),
             ..OpRecord::begun(put.name.clone(), kind, put.key.clone(), need, self.now)
         });
         match context {
@@ -95,6 +96,7 @@ impl World {
         };
         if self.machines[via.index()].node.is_none() {
             let why = format!("node {} is down", self.setup.name(via));
+            self.see_unanswered(op);
             return self.finish(op, Outcome::Refused(why), asked);
         }
         // One nanosecond past the time bound, so that the node's own word on it comes first.
@@ -122,11 +124,19 @@ impl World {
         if self.seen.ops[op].outcome == Outcome::Pending {
             let OpRecord { via, started, .. } = self.seen.ops[op];
             self.see_given_up(op as u64, via, started);
+            self.see_unanswered(op);
             let via = via.map_or("?", |via| self.setup.name(via));
             let why = format!("{via} did not respond in time");
             let asked = self.seen.ops[op].asked;
             self.choice_was_silent(op as u64, asked);
             self.finish(op, Outcome::Timeout(why), asked);
+        }
+    }
+
+    /// Records that a request fails because the node that its client contacted says nothing.
+    pub(super) fn see_unanswered(&mut self, op: usize) {
+        if let Some(record) = self.seen.record_mut(op) {
+            record.is_unanswered = true;
         }
     }
 

@@ -164,6 +164,7 @@ impl World {
         let refusal = match via {
             None => Some("no node is up".into()),
             Some(via) if self.machines[via.index()].node.is_none() => {
+                self.see_unanswered(number as usize);
                 Some(format!("node {} is down", self.setup.name(via)))
             }
             Some(_) => None,
@@ -241,6 +242,7 @@ impl World {
                 break;
             }
             self.see_given_up(number, via, started);
+            self.see_unanswered(number as usize);
             let via = via.map_or("?", |via| self.setup.name(via));
             let why = format!("{via} did not respond in time");
             let asked = self.seen.load.record(number as usize).map(|record| record.asked);

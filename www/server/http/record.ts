@@ -4,8 +4,8 @@ import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '../../shared/generated/limits.ts
 import type { Version } from '../../shared/peer.ts';
 import { base64 } from './versions.ts';
 
-/** A version without its vector clock, which has no meaning in another ring. */
-export type Sibling = Omit<Version, 'clock'>;
+/** A version without its vector clock and id, which have no meaning in another ring. */
+export type Sibling = Omit<Version, 'clock' | 'id'>;
 
 export interface KeyRecord {
   key: Uint8Array;

@@ -990,6 +990,10 @@ export interface LogEvent {
  * An acknowledged write that no longer exists.
  */
 export interface LostWrite {
+    /**
+     * The id of its version.
+     */
+    id: string;
     key: string;
     /**
      * Null for a delete.
@@ -1283,10 +1287,19 @@ export interface OpView {
      * Whether a failed operation certainly had no effect.
      */
     definite?: boolean;
+    /**
+     * Set if it has failed without a word from `via`, which was down or did not respond in time.
+     */
+    is_unanswered?: boolean;
     need: number;
     got: number;
     answers: Answer[];
     versions: Version[];
+    /**
+     * The ids of the versions that a write has made, acknowledged or not: one for each of its
+     * coordinators. Absent for a get, and if real nodes have not reported it.
+     */
+    made?: string[];
     /**
      * The read missed a write that was acknowledged before it began.
      */
@@ -1525,6 +1538,10 @@ export interface RawVersion {
     metadata: Entries<string>;
     deleted: boolean;
     clock: Entries<number>;
+    /**
+     * As in [`Version::id`].
+     */
+    id: string;
 }
 
 /**
@@ -1533,6 +1550,10 @@ export interface RawVersion {
 export interface Rebalancing {
     moved: number;
     waiting: number;
+    /**
+     * The replicas that earlier rebalancings of the same incident have moved.
+     */
+    moved_earlier: number;
     /**
      * The replicas of all keys, including those that stay.
      */
@@ -2537,6 +2558,14 @@ export interface TracedRequest {
      */
     error: string;
     /**
+     * Whether it has failed and certainly had no effect.
+     */
+    is_refused: boolean;
+    /**
+     * As in [`OpView::is_unanswered`](super::OpView::is_unanswered).
+     */
+    is_unanswered: boolean;
+    /**
      * The queue of the node `via`, if that was slow or full when the request failed.
      */
     backlog: Backlog | null;
@@ -2567,6 +2596,10 @@ export interface TracedSuspicion {
 }
 
 export interface TracedVersion {
+    /**
+     * As in [`Version::id`](super::Version::id).
+     */
+    id: string;
     /**
      * The beginning of its value. Null for a tombstone.
      */
@@ -2680,6 +2713,10 @@ export interface Version {
      */
     clock: Entries<number>;
     metadata?: Entries<string>;
+    /**
+     * Identifies the version on every node, as 16 hex digits. No merge changes it.
+     */
+    id: string;
 }
 
 export interface Violation {
