@@ -70,6 +70,8 @@ api! {
     }
 
     pub struct TracedVersion {
+        /// As in [`Version::id`](super::Version::id).
+        pub id: String,
         /// The beginning of its value. Null for a tombstone.
         pub value: Option<String>,
         /// When it was written, by its coordinator's clock.
@@ -125,6 +127,10 @@ api! {
         pub outcome: Option<RequestOutcome>,
         /// Why it has failed. Empty if it has not.
         pub error: String,
+        /// Whether it has failed and certainly had no effect.
+        pub is_refused: bool,
+        /// As in [`OpView::is_unanswered`](super::OpView::is_unanswered).
+        pub is_unanswered: bool,
         /// The queue of the node `via`, if that was slow or full when the request failed.
         pub backlog: Option<Backlog>,
         /// The nodes whose responses counted toward R or W.

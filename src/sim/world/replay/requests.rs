@@ -216,6 +216,8 @@ impl Requests {
         request.returned = returned.map(|(_, item)| item.clone()).collect();
         if let Outcome::Refused(error) | Outcome::Timeout(error) = &record.outcome {
             request.error.clone_from(error);
+            request.is_refused = matches!(record.outcome, Outcome::Refused(_));
+            request.is_unanswered = record.is_unanswered;
             request.backlog =
                 record.via.filter(|&via| world.is_backed_up(via)).map(|via| Backlog {
                     inputs: world.machine(via).inbox.len() as u32,
@@ -223,9 +225,7 @@ impl Requests {
                     is_full: world.is_queue_full(via),
                 });
             // Under a sloppy quorum, any node could have taken a replica's place.
-            if world.setup.config.quorum.counts_stand_ins()
-                && matches!(record.outcome, Outcome::Refused(_))
-            {
+            if world.setup.config.quorum.counts_stand_ins() && request.is_refused {
                 add_suspicions(request, world, record.via?, None);
             }
         }

@@ -1,7 +1,7 @@
 //! Numbers the versions of a traced key, and records which supersedes which.
 
-use crate::api::Entries;
 use crate::api::traces::TracedVersion;
+use crate::api::{Entries, id_text};
 use crate::data::version::{Causality, Dot, Version, Versioning};
 use crate::describe::notice::Names;
 use crate::describe::versions::clock;
@@ -64,6 +64,7 @@ impl Versions {
         }
         self.known.push(new.clone());
         self.traced.push(TracedVersion {
+            id: id_text(new.id()),
             value: (!new.content.is_tombstone).then(|| value_text(&new.content.value)),
             stamp_ms: new.clock.stamp_of(new.dot).0 as f64 / 1e6,
             clock: Entries(Vec::new()),
