@@ -28,6 +28,8 @@ api! {
     pub struct Rebalancing {
         pub moved: u32,
         pub waiting: u32,
+        /// The replicas that earlier rebalancings of the same incident have moved.
+        pub moved_earlier: u32,
         /// The replicas of all keys, including those that stay.
         pub replicas: u32,
     }

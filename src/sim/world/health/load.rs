@@ -1,6 +1,6 @@
 //! Measures how busy the machines are, whether the ring is overloaded, and what each size serves.
 
-use super::{Assessment, TICK};
+use super::{Assessment, Monitor, TICK};
 use crate::api::capacity::{Rebalancing, RingLoad, SizeResult};
 use crate::api::health::RingHealth;
 use crate::api::outcomes::RequestOutcome;
@@ -145,12 +145,29 @@ impl Assessment<'_> {
     }
 
     pub fn rebalancing(&self) -> Option<Rebalancing> {
-        let (before, ring) = (self.monitor.before_rebalancing.as_ref()?.ring(), self.world.ring());
+        self.monitor.rebalancing(self.world)
+    }
+}
+
+impl Monitor {
+    /// Begins a rebalancing, unless one is under way. Call it before a join or a removal.
+    pub(super) fn on_membership_change(&mut self, world: &World) {
+        if world.ring().is_moving() {
+            return;
+        }
+        let previous = self.moved_earlier.and_then(|_| self.rebalancing(world));
+        self.moved_earlier = Some(previous.map_or(0, |it| it.moved_earlier + it.moved));
+        self.before_rebalancing = Some(world.seen.truth.clone());
+    }
+
+    fn rebalancing(&self, world: &World) -> Option<Rebalancing> {
+        let (before, ring) = (self.before_rebalancing.as_ref()?.ring(), world.ring());
         if !before.is_known() || !ring.is_known() {
             return None;
         }
-        let mut counts = Rebalancing::default();
-        for position in self.world.tracked_keys().map(|key| key.position()) {
+        let moved_earlier = self.moved_earlier.unwrap_or(0);
+        let mut counts = Rebalancing { moved_earlier, ..Rebalancing::default() };
+        for position in world.tracked_keys().map(|key| key.position()) {
             let (old, partition) = (before.partition_of(position), ring.partition_of(position));
             for &node in ring.targets(partition) {
                 let has_arrived = ring.is_home(partition, node);

@@ -78,6 +78,8 @@ pub(super) struct Monitor {
     news: news::NewsTable,
     /// The view before the latest joins and removals whose transfers overlap.
     before_rebalancing: Option<Rc<View>>,
+    /// What the incident's earlier rebalancings have moved. Absent before its first join or removal.
+    moved_earlier: Option<u32>,
     /// Present only in a replay.
     pub tap: Option<Tap>,
 }
@@ -121,6 +123,7 @@ impl Monitor {
             load: load::LoadMeter::default(),
             news: news::NewsTable::default(),
             before_rebalancing: None,
+            moved_earlier: None,
             tap: None,
         }
     }
@@ -220,6 +223,7 @@ impl Monitor {
         if is_cause && self.recovery.on_cause(begins_incident) {
             self.requests.on_incident(world.now, self.anomalies(world.counters()));
             self.partial.latest = None;
+            self.moved_earlier = None;
         }
     }
 
@@ -311,13 +315,12 @@ impl World {
         if is_traffic {
             monitor.load.on_traffic();
         }
-        let truth = &self.seen.truth;
-        if matches!(command, Command::Join(_) | Command::Leave(_)) && !truth.ring().is_moving() {
-            monitor.before_rebalancing = Some(truth.clone());
-        }
         monitor.requests.restart_trend(self.now);
         if is_traffic || actions::disturbs(&self.setup, command) {
             monitor.follow_incidents(self);
+        }
+        if matches!(command, Command::Join(_) | Command::Leave(_)) {
+            monitor.on_membership_change(self);
         }
         self.seen.monitor = Some(monitor);
     }
