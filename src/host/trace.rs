@@ -238,7 +238,9 @@ impl Trace {
         stored: &Stored,
     ) -> Option<Exchange> {
         self.push(now, None, Event::Stores { key: key.clone(), copies: copies(stored, key) });
-        let Some((from, message)) = received.filter(|_| exchange.is_none()) else { return exchange };
+        let Some((from, message)) = received.filter(|_| exchange.is_none()) else {
+            return exchange;
+        };
         let repair = Some(Exchange::Repair(self.next_id));
         self.push(now, repair, Event::Received(Hop::from(from, message)));
         repair

@@ -2,11 +2,11 @@
 
 use base64ct::{Base64Unpadded, Encoding as _};
 
-use crate::api::{self, Membership};
 use crate::api::observer::{
     KeyPage, KeyReport, NodeReport, PacketMessage, PagedKey, Receipt, ReportedCopy,
     ReportedVersion, ReportedView, RingSettings,
 };
+use crate::api::{self, Membership};
 use crate::base::blob::Key;
 use crate::base::time::Instant;
 use crate::data::version::{Causality, Clock, Content, Dot, Version, Versioning};
@@ -45,7 +45,7 @@ impl PeerView<'_> {
             Some(_) => Membership::Leaving,
         };
         let entries: Vec<&Entry> =
- trace.into_iter().flat_map(|trace| trace.entries(query.from_event)).collect();
+            trace.into_iter().flat_map(|trace| trace.entries(query.from_event)).collect();
         NodeReport {
             now_ms: now.as_ms_f64(),
             membership,
@@ -130,7 +130,7 @@ impl PeerView<'_> {
     fn copies(&self, key: &Key) -> Vec<ReportedCopy> {
         let reported = |seen: &Seen| ReportedVersion {
             stamp: encode(&(self.config().versioning, &seen.version.clock, seen.version.dot)),
-            version: api::Version { id: format!("{:016x}", seen.id), ..version(self, &seen.version) },
+            version: api::Version { id: api::id_text(seen.id), ..version(self, &seen.version) },
         };
         let copies = self.host.copies(key).into_iter().map(|mut held| {
             let omitted = held.versions.len().saturating_sub(VALUES_MAX);

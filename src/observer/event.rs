@@ -227,7 +227,9 @@ impl Event {
                 let held = Held::new(hint_for, record.as_ref());
                 Event::Changed { key: key.clone(), held, cause }
             }
-            Detail::HandsOn { ref key, to, cause } => Event::HandsOn { key: key.clone(), to, cause },
+            Detail::HandsOn { ref key, to, cause } => {
+                Event::HandsOn { key: key.clone(), to, cause }
+            }
             Detail::TimedOut { request, node } => Event::TimedOut { request, node },
         }
     }

@@ -167,8 +167,9 @@ impl KeyObserver {
     }
 
     fn change(&mut self, moment: Moment, held: Held, reason: ChangeReason, cause: Option<&Cause>) {
-        let is_same_copy =
-            |(node, old): &mut (NodeId, Held)| (*node, old.hint_for) == (moment.node, held.hint_for);
+        let is_same_copy = |(node, old): &mut (NodeId, Held)| {
+            (*node, old.hint_for) == (moment.node, held.hint_for)
+        };
         let old = self.held.extract_if(.., is_same_copy).next().map(|(_, old)| old.versions);
         let old = old.unwrap_or_default();
         if !held.versions.is_empty() {

@@ -1,8 +1,8 @@
 //! Numbers the versions of a traced key, and records which supersedes which.
 
 use super::event::Seen;
-use crate::api::Entries;
 use crate::api::traces::TracedVersion;
+use crate::api::{Entries, id_text};
 use crate::data::version::{Actor, Causality, Clock, Dot, Versioning};
 
 const VALUE_BYTES_MAX: usize = 400;
@@ -26,10 +26,6 @@ impl Versions {
         self.known.iter().rposition(|it| it.version.dot == dot).map(|index| index as u32)
     }
 
-    pub fn id(&self, number: u32) -> String {
-        format!("{:016x}", self.known[number as usize].id)
-    }
-
     /// Returns the newest of the `written` versions that a read has not seen. The context of the
     /// read also covers the tombstones that it has not returned.
     pub fn unseen(&self, written: Vec<u32>, returned: &[u32], context: &Clock) -> Vec<u32> {
@@ -50,7 +46,8 @@ impl Versions {
     /// Fills in the clocks and dots of the versions that were numbered since the last call.
     pub fn describe(&mut self, actor_name: &dyn Fn(Actor) -> String) {
         let newest = self.traced.iter_mut().zip(&self.known).rev();
-        for (traced, Seen { version, .. }) in newest.take_while(|(traced, _)| traced.dot.is_empty()) {
+        for (traced, Seen { version, .. }) in newest.take_while(|(traced, _)| traced.dot.is_empty())
+        {
             let counters = version.clock.counters();
             traced.clock = Entries(counters.map(|(actor, it)| (actor_name(actor), it)).collect());
             traced.dot = format!("{}:{}", actor_name(version.dot.actor), version.dot.counter);
@@ -83,6 +80,7 @@ impl Versions {
         }
         self.known.push(seen.clone());
         self.traced.push(TracedVersion {
+            id: id_text(*id),
             value: (!new.content.is_tombstone).then(|| value_text(&new.content.value)),
             stamp_ms: new.clock.stamp_of(new.dot).0 as f64 / 1e6,
             clock: Entries(Vec::new()),

@@ -1,9 +1,9 @@
 //! Answers who stores a key, and what has repaired it.
 
 use super::ReportObserver;
-use crate::api::Entries;
 use crate::api::observer::{KeyCopies, NodeCopy, Repair};
 use crate::api::traces::ChangeReason;
+use crate::api::{Entries, id_text};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::data::version::Versioning;
@@ -24,7 +24,10 @@ impl ReportObserver {
                 observer.copies(node, later.unwrap_or(observer.changes.len()))
             });
             let is_erased = self.reporters.get(&node).is_some_and(|it| it.has_lost_disk);
-            (node, if is_erased { Some(Vec::new()) } else { copies.filter(|_| self.knows(node, key)) })
+            (
+                node,
+                if is_erased { Some(Vec::new()) } else { copies.filter(|_| self.knows(node, key)) },
+            )
         });
         self.describe(copies.collect())
     }
@@ -32,9 +35,8 @@ impl ReportObserver {
     /// Returns whether the node's last report still says what it stores of the key.
     fn knows(&self, node: NodeId, key: &Key) -> bool {
         let Some(reporter) = self.reporters.get(&node) else { return false };
-        let is_current = |written_ms: f64| {
-            reporter.stopped_ms.is_none() || written_ms < reporter.asked_ms
-        };
+        let is_current =
+            |written_ms: f64| reporter.stopped_ms.is_none() || written_ms < reporter.asked_ms;
         reporter.keys.iter().any(|(named, written_ms)| named == key && is_current(*written_ms))
     }
 
@@ -45,7 +47,7 @@ impl ReportObserver {
         let versioning = self.versioning.unwrap_or(Versioning::Dotted);
         let dot = |Seen { id, version }: &Seen| {
             let actor = self.actor_name(version.dot.actor);
-            (format!("{id:016x}"), format!("{actor}:{}", version.dot.counter))
+            (id_text(*id), format!("{actor}:{}", version.dot.counter))
         };
         let copy = |(node, held): (NodeId, &Held)| NodeCopy {
             node: node.0,

@@ -13,7 +13,7 @@ use super::key::{KeyObserver, Moment};
 use super::steps::step_of;
 use crate::api::observer::Step;
 use crate::api::traces::ChangeReason;
-use crate::api::{self, Entries};
+use crate::api::{self, Entries, id_text};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::map::Map;
@@ -205,7 +205,7 @@ impl ReportObserver {
         let describe = |Seen { id, version }: &Seen| {
             let name = |(actor, counter)| (self.actor_name(actor), counter);
             api::Version {
-                id: format!("{id:016x}"),
+                id: id_text(*id),
                 value: (!is_deleted).then(|| version.content.value[..].into()),
                 deleted: is_deleted.then_some(true),
                 clock: Entries(version.clock.counters().map(name).collect()),

@@ -25,6 +25,7 @@ pub(super) struct Followed {
     /// The node that the client has asked, and that node's number for the request.
     number: Option<(NodeId, u64)>,
     tag: Option<u32>,
+    has_client: bool,
     /// It began no earlier than this.
     earliest_ms: f64,
     latency_ms: f64,
@@ -61,7 +62,8 @@ impl ReportObserver {
     pub(super) fn on_request_event(&mut self, moment: Moment, event: &Event, doubt_ms: f64) {
         let Some(followed) = self.follow(moment, event) else { return };
         match *event {
-            Event::Request { number, tag, .. } => {
+            Event::Request { number, tag, ref client, .. } => {
+                followed.has_client = client.is_some();
                 followed.number = Some((moment.node, number));
                 followed.tag = tag;
                 followed.earliest_ms = moment.at_ms - doubt_ms;
@@ -94,6 +96,7 @@ impl ReportObserver {
                 traced.outcome = Some(result.as_ref().map_or(RequestOutcome::Failed, |_| success));
                 traced.finished_ms = Some(moment.at_ms);
                 traced.error.clone_from(error);
+                traced.is_refused = result.as_ref().is_err_and(|failure| failure.is_definite());
                 traced.versions = returned;
             }
             _ => {}
@@ -135,12 +138,18 @@ impl ReportObserver {
             ids: Vec::new(),
             number: None,
             tag: None,
+            has_client: false,
             earliest_ms: f64::MIN,
             latency_ms: 0.0,
             context: None,
             is_taken: false,
         };
-        push_bounded(&mut self.followed, followed, REQUESTS_MAX);
+        if self.followed.len() == REQUESTS_MAX {
+            // A shop's traffic must not displace the few requests that a visitor has made.
+            let mut older = self.followed.iter().take(REQUESTS_MAX / 2);
+            self.followed.remove(older.position(|it| !it.has_client).unwrap_or(0));
+        }
+        self.followed.push_back(followed);
         self.followed.len() - 1
     }
 
@@ -188,7 +197,9 @@ impl ReportObserver {
             let answered_ms = || self.sent(write.tag).and_then(|sent| sent.answered_ms);
             let is_earlier = |ms: f64| ms <= began_ms;
             let is_write = !traced.is_read && write.context.is_some();
-            is_write && (traced.finished_ms.is_some_and(is_earlier) || answered_ms().is_some_and(is_earlier))
+            is_write
+                && (traced.finished_ms.is_some_and(is_earlier)
+                    || answered_ms().is_some_and(is_earlier))
         };
         let others = self.followed.iter().filter(|other| other.key == read.key);
         let due = others.filter_map(|other| self.found(other)).filter(is_due);
@@ -231,7 +242,10 @@ impl ReportObserver {
             forward.answered_ms.is_none() && !self.was_stopped(node, forward.sent_ms)
         };
         let is_known = followed.context.is_some() || !traced.forwards.iter().any(may_have_made);
-        let made = traced.versions.iter().map(|&number| observer.versions.id(number));
+        let made = traced
+            .versions
+            .iter()
+            .map(|&number| observer.versions.traced[number as usize].id.clone());
         RequestFate {
             made: (is_known && !traced.is_read).then(|| made.collect()),
             is_stale: !self.lacks(found).is_empty(),
@@ -247,7 +261,8 @@ impl ReportObserver {
         let followed = self.followed.iter().filter(|it| !(is_new && it.is_taken));
         let mut all: Vec<_> = followed.filter_map(|followed| self.found(followed)).collect();
         all.retain(|(.., Request { traced, .. })| {
-            traced.via.is_some() && traced.finished_ms.is_some_and(|ms| ms + AFTERMATH_MS < reported_ms)
+            traced.via.is_some()
+                && traced.finished_ms.is_some_and(|ms| ms + AFTERMATH_MS < reported_ms)
         });
         all.sort_by(|one, other| one.2.traced.started_ms.total_cmp(&other.2.traced.started_ms));
         all
@@ -268,7 +283,10 @@ impl ReportObserver {
         all.filter_map(|found| self.recorded_write(found)).collect()
     }
 
-    fn recorded_write(&self, found @ (followed, observer, request): Found<'_>) -> Option<RecordedWrite> {
+    fn recorded_write(
+        &self,
+        found @ (followed, observer, request): Found<'_>,
+    ) -> Option<RecordedWrite> {
         let Request { traced, dots, steps } = request;
         let route = route(found);
         let changes = changes_of(followed, observer);
@@ -285,7 +303,7 @@ impl ReportObserver {
             via: traced.via?,
             need: traced.need,
             latency_ms: followed.latency_ms,
-            is_shoppers: traced.client.is_none() && self.sent(followed.tag).is_some(),
+            is_shoppers: !followed.has_client && self.sent(followed.tag).is_some(),
             has_met_hint: earlier.any(|held| held.hint_for.is_some()),
             steps: steps.clone(),
             stored,

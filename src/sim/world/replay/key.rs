@@ -78,7 +78,10 @@ impl KeyRecorder {
                 let op = match detail {
                     Detail::TimedOut { request, .. } => world.op_served(handled.node, *request),
                     Detail::Changed { key, .. } | Detail::HandsOn { key, .. }
-                        if *key == self.observer.key => None,
+                        if *key == self.observer.key =>
+                    {
+                        None
+                    }
                     _ => continue,
                 };
                 self.observer.on_event(moment, op, &Event::of_detail(detail));

@@ -59,23 +59,26 @@ impl RecoveryRecorder {
         }
         for handled in &step.tap.handled {
             for detail in &handled.details {
-                if let Detail::Changed { cause: Cause { mechanism, peer: Some(from), .. }, .. } = detail
+                if let Detail::Changed { cause: Cause { mechanism, peer: Some(from), .. }, .. } =
+                    detail
                     && *mechanism == Mechanism::ReadRepair
                 {
                     trace.events.push(one(RecoveryWork::Repair, from.0, handled.node.0));
                 }
             }
-                if let Some((from, Message::Transfer { range, records, .. })) = &handled.received && has_accepted {
-                    let new = records.iter().filter(|(key, _)| {
-                        transferred.insert((handled.node, key.clone()), ()).is_none()
-                    });
-                    let end = range.last().turn();
-                    trace.events.push(RecoveryEvent {
-                        records: new.count() as u32,
-                        range: Some((end - range.share(), end)),
-                        ..one(RecoveryWork::Transfer, from.0, handled.node.0)
-                    });
-                }
+            if let Some((from, Message::Transfer { range, records, .. })) = &handled.received
+                && has_accepted
+            {
+                let new = records.iter().filter(|(key, _)| {
+                    transferred.insert((handled.node, key.clone()), ()).is_none()
+                });
+                let end = range.last().turn();
+                trace.events.push(RecoveryEvent {
+                    records: new.count() as u32,
+                    range: Some((end - range.share(), end)),
+                    ..one(RecoveryWork::Transfer, from.0, handled.node.0)
+                });
+            }
         }
     }
 }

@@ -24,7 +24,12 @@ pub(super) fn record(observer: &mut KeyObserver, step: &Step<'_>) {
             op.is_some_and(|op| observer.request(op).is_some())
         };
         if is_followed(handled.node) || is_followed(*from) {
-            on_event(observer, step, handled.node, &Event::Received(event::Hop::from(*from, message)));
+            on_event(
+                observer,
+                step,
+                handled.node,
+                &Event::Received(event::Hop::from(*from, message)),
+            );
         }
     }
     // A shopper writes a cart at the instant at which its read returns.
@@ -42,7 +47,9 @@ pub(super) fn record(observer: &mut KeyObserver, step: &Step<'_>) {
             }
             What::Lost { hop, .. } => {
                 let request = hop.op.and_then(|op| observer.request_mut(op));
-                if let Some(call) = request.and_then(|it| it.call_of(hop.from, &sent(hop), step.at_ms)) {
+                if let Some(call) =
+                    request.and_then(|it| it.call_of(hop.from, &sent(hop), step.at_ms))
+                {
                     call.lost_ms = Some(step.at_ms);
                 }
             }
@@ -59,7 +66,12 @@ fn sent(&Hop { to, kind, hint_for, .. }: &Hop) -> event::Hop {
     event::Hop { peer: to, kind: kind as u8, request: None, key: None, hint_for, found }
 }
 
-fn on_event(observer: &mut KeyObserver, step: &Step<'_>, node: NodeId, event: &Event) -> Option<()> {
+fn on_event(
+    observer: &mut KeyObserver,
+    step: &Step<'_>,
+    node: NodeId,
+    event: &Event,
+) -> Option<()> {
     let (server, request) = event.running(node)?;
     let op = step.world.op_served(server, request)?;
     observer.on_event(Moment { node, at_ms: step.at_ms, event: 0 }, Some(op), event);
@@ -74,7 +86,12 @@ fn on_event(observer: &mut KeyObserver, step: &Step<'_>, node: NodeId, event: &E
     Some(())
 }
 
-fn on_asked(observer: &mut KeyObserver, step: &Step<'_>, op: usize, answered: Option<usize>) -> Option<()> {
+fn on_asked(
+    observer: &mut KeyObserver,
+    step: &Step<'_>,
+    op: usize,
+    answered: Option<usize>,
+) -> Option<()> {
     let world = step.world;
     let record = world.record(op).filter(|record| record.key == observer.key)?;
     let (is_scripted, is_read) = (op < FIRST_NUMBER, record.kind == OpKind::Get);
@@ -122,15 +139,15 @@ fn on_answered(observer: &mut KeyObserver, step: &Step<'_>, op: usize) -> Option
     request.returned = returned.map(|(_, item)| item.clone()).collect();
     if let Outcome::Refused(error) | Outcome::Timeout(error) = &record.outcome {
         request.error.clone_from(error);
+        request.is_refused = matches!(record.outcome, Outcome::Refused(_));
+        request.is_unanswered = record.is_unanswered;
         request.backlog = record.via.filter(|&via| world.is_backed_up(via)).map(|via| Backlog {
             inputs: world.machine(via).inbox.len() as u32,
             delay_ms: world.queue_delay(via).as_ms_f64(),
             is_full: world.is_queue_full(via),
         });
         // Under a sloppy quorum, any node could have taken a replica's place.
-        if world.setup.config.quorum.counts_stand_ins()
-            && matches!(record.outcome, Outcome::Refused(_))
-        {
+        if world.setup.config.quorum.counts_stand_ins() && request.is_refused {
             add_suspicions(request, world, record.via?, None);
         }
     }
