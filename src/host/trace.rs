@@ -172,7 +172,12 @@ impl Trace {
             Reply::Failed(failure) => Err(*failure),
             Reply::View(_) => return,
         };
-        let event = Event::Reply { number, latency: now - arrival, result, error: String::new() };
+        let event = Event::Reply {
+            number,
+            latency_ms: (now - arrival).as_ms_f64(),
+            result,
+            error: String::new(),
+        };
         self.push(now, Some(exchange), event);
     }
 
@@ -250,7 +255,7 @@ impl Trace {
         let mut bytes = 0;
         for versions in event.records() {
             Seen::shorten(versions);
-            bytes += versions.iter().map(|seen| seen.version.bytes()).sum::<usize>();
+            bytes += versions.iter().map(|seen| seen.bytes()).sum::<usize>();
         }
         self.bytes += bytes;
         while (self.bytes > BYTES_MAX || self.entries.len() == EVENTS_MAX)

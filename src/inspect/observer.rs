@@ -9,7 +9,7 @@ use crate::api::observer::{
 use crate::api::{self, Membership};
 use crate::base::blob::Key;
 use crate::base::time::Instant;
-use crate::data::version::{Causality, Clock, Content, Dot, Version, Versioning};
+use crate::data::version::{Actor, Causality, Clock, Content, Dot, Version, Versioning};
 use crate::describe::notice::Names;
 use crate::describe::versions::version;
 use crate::host::trace::{Entry, NAMED_MAX};
@@ -128,22 +128,23 @@ impl PeerView<'_> {
     }
 
     fn copies(&self, key: &Key) -> Vec<ReportedCopy> {
-        let reported = |seen: &Seen| ReportedVersion {
-            stamp: encode(&(self.config().versioning, &seen.version.clock, seen.version.dot)),
+        let reported = |rule: Versioning, seen: &Seen| ReportedVersion {
+            stamp: encode(&(rule, &seen.version.clock, seen.version.dot)),
             version: api::Version { id: api::id_text(seen.id), ..version(self, &seen.version) },
         };
         let copies = self.host.copies(key).into_iter().map(|mut held| {
             let omitted = held.versions.len().saturating_sub(VALUES_MAX);
             held.versions.truncate(VALUES_MAX);
             Seen::shorten(&mut held.versions);
-            let versions = held.versions.iter().map(reported).collect();
+            let versions =
+                held.versions.iter().map(|seen| reported(held.versioning, seen)).collect();
             ReportedCopy { hint_for: held.hint_for.map(|owner| owner.0), versions, omitted }
         });
         copies.collect()
     }
 
     fn observation(&self, entries: &[&Entry], keys: &[Key]) -> Observation {
-        let mut actors = Vec::new();
+        let mut actors: Vec<(Actor, String, usize)> = Vec::new();
         let mut add_actors = |versions: &[Seen]| {
             for (actor, _) in versions.iter().flat_map(|seen| seen.version.clock.counters()) {
                 if actors.iter().all(|&(known, ..)| known != actor) {

@@ -5,7 +5,6 @@ use serde::{Deserialize, Serialize};
 use crate::api::news::{LearnedBy, NewsKind};
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, RequestId};
-use crate::base::time::Span;
 use crate::data::store::HintStore;
 use crate::data::version::Causality::After;
 use crate::data::version::{Actor, Clock, Content, Dot, Record, Version, Versioning};
@@ -33,16 +32,9 @@ impl Seen {
         versions.iter().map(Seen::of).collect()
     }
 
-    /// Returns each version once that no other supersedes.
-    pub fn newest<'s>(rule: Versioning, all: impl Iterator<Item = &'s Seen> + Clone) -> Vec<Seen> {
-        let mut newest: Vec<Seen> = Vec::new();
-        for one in all.clone() {
-            let supersedes = |new: &Seen| rule.compare(&new.version, &one.version) == After;
-            if newest.iter().all(|known| known.id != one.id) && !all.clone().any(supersedes) {
-                newest.push(one.clone());
-            }
-        }
-        newest
+    /// Returns about how much memory it takes.
+    pub fn bytes(&self) -> usize {
+        self.version.content.bytes() + size_of_val(self.version.clock.entries())
     }
 
     /// Limits the size of a record's versions.
@@ -67,12 +59,30 @@ pub fn shortened(content: &Content, keeps_value: bool) -> Content {
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Held {
     pub hint_for: Option<NodeId>,
+    /// A last-write-wins ring may still hold records of the versioning that it had before.
+    pub versioning: Versioning,
     pub versions: Vec<Seen>,
 }
 
 impl Held {
     pub fn new(hint_for: Option<NodeId>, record: Option<&Record>) -> Held {
-        Held { hint_for, versions: Seen::all(record.map_or(&[], |record| record.versions())) }
+        let versioning = record.map_or(Versioning::Dotted, |record| record.versioning());
+        let versions = Seen::all(record.map_or(&[], |record| record.versions()));
+        Held { hint_for, versioning, versions }
+    }
+
+    /// Returns each version of these copies once, unless another supersedes it.
+    pub fn newest<'h>(all: impl Iterator<Item = &'h Held> + Clone) -> Vec<Seen> {
+        let mut newest: Vec<Seen> = Vec::new();
+        for old in all.clone().flat_map(|held| &held.versions) {
+            let supersedes = |Held { versioning, versions, .. }: &Held| {
+                versions.iter().any(|new| versioning.compare(&new.version, &old.version) == After)
+            };
+            if newest.iter().all(|known| known.id != old.id) && !all.clone().any(supersedes) {
+                newest.push(old.clone());
+            }
+        }
+        newest
     }
 
     /// Returns a node's replica of a key, and its hinted replicas.
@@ -170,7 +180,7 @@ pub enum Event {
     /// The response leaves for the client, with its versions and its context.
     Reply {
         number: u64,
-        latency: Span,
+        latency_ms: f64,
         result: Result<(Vec<Seen>, Clock), Failure>,
         /// Describes the failure.
         error: String,

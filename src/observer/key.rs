@@ -96,10 +96,10 @@ impl KeyObserver {
             }
             _ => {
                 let Some(index) = op.and_then(|op| self.index_of(op)) else { return };
-                let (held, versioning) = (&self.held, self.versions.versioning);
+                let held = &self.held;
                 let own = || {
                     let own = held.iter().filter(|(node, _)| *node == moment.node);
-                    Seen::newest(versioning, own.flat_map(|(_, held)| &held.versions))
+                    Held::newest(own.map(|(_, held)| held))
                 };
                 let moment = (moment.node, moment.at_ms);
                 self.requests[index].on_event(moment, event, &mut self.versions, &own);

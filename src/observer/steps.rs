@@ -28,13 +28,13 @@ pub fn step_of(
             StepDetail::Acknowledgement { node: node.0, stands_in_for: fallback_for.map(|it| it.0) }
         }
         Event::TimedOut { node, .. } => StepDetail::Timeout { node: node.0 },
-        Event::Reply { latency, result, error, .. } => StepDetail::Response {
+        Event::Reply { latency_ms, result, error, .. } => StepDetail::Response {
             outcome: match result {
                 Ok(_) => Outcome::Ok,
                 Err(failure) if failure.is_definite() => Outcome::Refused,
                 Err(_) => Outcome::Timeout,
             },
-            latency_ms: latency.as_ms_f64(),
+            latency_ms: *latency_ms,
             error: result.is_err().then(|| error.clone()),
             versions: result.as_ref().map_or(Vec::new(), |(versions, _)| shown(versions)),
         },

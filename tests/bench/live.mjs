@@ -95,10 +95,10 @@ async function poll(sockets) {
   const cursors = new Map();
   let events = 0;
   const ask = async (id) => {
-    const query = { key: 'cart:ann', ...cursors.get(id) };
+    const query = { keys: ['cart:ann'], ...cursors.get(id) };
     const { incarnation, node } = await observer.call(id, 'report', query);
     cursors.set(id, { incarnation, fromEvent: node.next_event, viewDigest: node.view_digest });
-    events += node.events.length;
+    events += node.events_ms.length;
   };
   const timer = setInterval(() => Promise.allSettled(observer.links.nodes().map(ask)), POLL_MS);
   while (cursors.size < sockets.length) await sleep(POLL_MS);

@@ -52,7 +52,7 @@ export async function finish(one) {
 export function holdersOf({ world }, value) {
   const nameOf = (id) => world.machines.find((machine) => machine.id === id).name;
   const copiesOn = (machine) =>
-    fromJournal(machine, (peer) => peer.report(CART, 0, '').key.copies)
+    fromJournal(machine, (peer) => peer.report([CART], 0, '').named[0].copies)
       .filter(({ versions }) => versions.some(({ version }) => version.value === value))
       .map(({ hint_for }) => machine.name + (hint_for === null ? '' : ` for ${nameOf(hint_for)}`));
   return world.machines.flatMap(copiesOn).sort();

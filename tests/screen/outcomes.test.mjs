@@ -20,7 +20,7 @@ function stored({ machines }, key, writes) {
   if (writes.length === 0) return [];
   const ids = machines.flatMap(({ name, disk }) => {
     const peer = new Peer(JSON.stringify({ ...RING, name }), disk.bytes);
-    const versions = peer.report(key, 0, '').key.copies.flatMap(({ versions }) => versions);
+    const versions = peer.report([key], 0, '').named[0].copies.flatMap(({ versions }) => versions);
     peer.free();
     return versions.map(({ version }) => idOf(version));
   });

@@ -4,9 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { perform } from '../../www/src/features/live/narration';
 import { slowDeviceText } from '../../www/src/features/live/shop-widgets';
-import { routeOf } from '../../www/src/live/observing/sample';
 import { transportsOf } from '../../www/src/live/observing/transports';
-import { isTellable } from '../../www/src/live/observing/write-story';
 import { plainText } from '../../www/src/state/node-marks';
 import { reason } from '../../www/src/ui/shop/health-words';
 import { incidentSteps } from '../../www/src/ui/shop/incident-steps';
@@ -182,7 +180,7 @@ test('a data centre keeps its place, its colour and its shoppers when nodes leav
     expect(looks()).toEqual([...before, ['Arctic', expect.any(Number)]]);
     const isAtHome = ({ key, via }) =>
       ring.members.find(({ id }) => id === via).zone === before[key.split('-').at(-1) % 3][0];
-    const { requests } = ring.recorder;
+    const requests = ring.reports.observer.recordedWrites(Infinity).slice(-100);
     expect(requests.filter(isAtHome).length).toBeGreaterThan(0.75 * requests.length);
     expect([...said].join()).not.toContain('ask another');
   }));
@@ -200,10 +198,11 @@ test.each(SEEDS)('drawn and followed requests are what the nodes did (seed %i)',
     const { ring, commands, world } = one;
     const { n, w, quorum } = world.config;
     const name = (index) => ring.members[index].name;
+    const recorded = () => ring.reports.observer.recordedWrites(ring.reports.reportedAt);
     const transport = world.hosts === 'worker' ? 'BroadcastChannel' : 'WebSocket';
     await one.run('shop', () => ring.startShoppers());
     await world.scheduler.pass(5_000);
-    const earlier = ring.recorder.requests.map(({ id }) => id);
+    const earlier = recorded().map(({ route }) => String(route.op));
     await one.run('kill E', () => commands.fault('E', 'kill'));
     const drawn = new Map();
     for (let frame = 0; frame < 50; frame++) {
@@ -218,17 +217,15 @@ test.each(SEEDS)('drawn and followed requests are what the nodes did (seed %i)',
       expect([node, ...replicas, ...fallbacks].map(name)).not.toContain('E');
       if (outcome !== 'failed') expect(unreached.map(name)).toEqual(fallbacks.map(() => 'E'));
     }
-    const writes = ring.recorder.requests.filter(
-      (it) => it.op === 'put' && it.outcome !== 'failed',
-    );
-    const isWhole = (write) => isTellable(write) && routeOf(write).replicas.length >= n - 1;
-    expect(writes.filter(isWhole).length).toBeGreaterThan(0.9 * writes.length);
+    const acknowledged = ring.outcomes.counts.changes.acknowledged;
+    const isWhole = ({ route }) => route.began_ms > ring.faultAt && route.replicas.length >= n - 1;
+    expect(recorded().filter(isWhole).length).toBeGreaterThan(0.8 * acknowledged);
 
     expect(await one.run('follow', () => ring.follower.follow())).toBeUndefined();
     const { write, steps } = ring.follower.story;
     const text = plainText(steps.map((step) => step.text).join(' '));
     const stored = (node) =>
-      fromJournal(world.machine(node), (it) => it.report(write.key, 0, '').key);
+      fromJournal(world.machine(node), (it) => it.report([write.key], 0, '').named[0]);
     const replicas = stored('A').replicas.map((id) => ring.reports.names.get(id));
     expect(/Its replicas? \w+ (.*?)\./.exec(text)[1].split(/, | and /)).toEqual(replicas);
     expect(text.includes('E is down')).toBe(replicas.includes('E'));
@@ -242,7 +239,7 @@ test.each(SEEDS)('drawn and followed requests are what the nodes did (seed %i)',
     for (const step of steps.filter((it) => /sends|forwards|acknowledges/.test(it.text))) {
       expect(step.text).toContain(`over ${transport}.`);
     }
-    if (write.outcome === 'failed') return;
+    if (write.route.is_failed) return;
     const counted = /succeeded in .*?: (.*) acknowledged it/.exec(text)[1].split(/, | and /);
     expect(counted).toHaveLength(w);
     expect([...replicas, ...(quorum === 'sloppy' ? holders : [])]).toEqual(

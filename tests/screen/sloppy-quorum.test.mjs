@@ -104,26 +104,21 @@ test('a cart’s replicas are asked for once in each view, and an incident resta
 });
 
 test('a recorded write ranks by its gravest flaw', () => {
-  const rank = ({ via = 0, hint_for = null, second = 8, ...rest }) => {
-    const details = [
-      ...[null, second, 9].map((stands_in_for, node) => ({
-        type: 'acknowledgement',
-        node,
-        stands_in_for,
-      })),
-      { type: 'change', before: [{ hint_for: null }, { hint_for }] },
-    ];
-    const steps = details.map((detail) => ({ node: via, event: { detail } }));
-    return rankOf({ via, steps, value: 'milk', outcome: 'current', ...rest }, 2);
+  const rank = ({ route, ...rest }) => {
+    const usual = { is_failed: false, node: 0, replicas: [0], fallbacks: [1, 2] };
+    return rankOf(
+      { route: { ...usual, ...route }, value: 'milk', has_met_hint: false, ...rest },
+      2,
+    );
   };
   const writes = [
     {},
-    { via: 5 },
-    { via: 1 },
-    { hint_for: 8 },
+    { route: { node: 5 } },
+    { route: { node: 1 } },
+    { has_met_hint: true },
     { value: '' },
-    { second: null },
-    { outcome: 'failed' },
+    { route: { replicas: [0, 1] } },
+    { route: { is_failed: true } },
   ];
   expect(writes.map(rank)).toEqual([0, 1, 3, 4, 8, 16, 32]);
 });

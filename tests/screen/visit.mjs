@@ -112,8 +112,8 @@ export class Visit {
       machines.find((one) => one.id === id)?.name ?? this.ring.reports.names.get(id);
     const disks = machines.map((machine) => {
       const peer = new Peer(JSON.stringify({ ...RING, name: machine.name }), machine.disk.bytes);
-      const [report, status] = [peer.report(key || CART, 0, ''), peer.status()];
-      const keys = KEYS.map((one) => peer.report(one, 0, '').key);
+      const [report, status] = [peer.report([key || CART], 0, ''), peer.status()];
+      const keys = KEYS.map((one) => peer.report([one], 0, '').named[0]);
       peer.free();
       return { machine, report, status, keys };
     });
@@ -133,7 +133,7 @@ export class Visit {
     const isMember = (name) =>
       latest.status.members.some((one) => one.name === name && one.membership === 'member');
     const ownerOf = (id) => (isMember(nameOf(id)) ? nameOf(id) : 'a former member');
-    const copies = disks.flatMap(({ report }) => report.key.copies);
+    const copies = disks.flatMap(({ report }) => report.named[0].copies);
     const all = copies.flatMap(({ versions }) => versions);
     const unsuperseded = newestVersions(all.map(({ stamp }) => stamp));
     const siblings = asClientsSee(all.filter(({ stamp }) => unsuperseded.includes(stamp)));
@@ -152,7 +152,7 @@ export class Visit {
         isRefilling: status.is_refilling,
         isMoving: status.moving_partitions > 0,
         knows: status.members.map(({ name }) => name),
-        copies: report.key.copies.map(({ hint_for, versions }) => ({
+        copies: report.named[0].copies.map(({ hint_for, versions }) => ({
           hintFor: hint_for === null ? undefined : ownerOf(hint_for),
           versions: asClientsSee(versions).map(({ stamp, version }) => ({
             id: stamp,

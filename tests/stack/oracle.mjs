@@ -291,7 +291,7 @@ export class Oracle {
     const { members, moving_partitions } = peer.status();
     const view = members.map((one) => [one.name, one.membership, one.partitions]).join();
     const names = [...Object.keys(keys), ...hints.map(({ key }) => key)];
-    const reports = new Map(names.map((key) => [key, peer.report(key, 0, '').key]));
+    const reports = new Map(names.map((key) => [key, peer.report([key], 0, '').named[0]]));
     peer.free();
     const isKept = ([key]) => moving_partitions === 0 && reports.get(key).replicas.includes(id);
     const kept = Object.entries(keys).filter(isKept);

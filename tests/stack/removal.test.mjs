@@ -47,14 +47,14 @@ async function remove(world, { id }, isForced) {
 async function strand(world) {
   const leavers = world.machines.slice(-world.config.n);
   const [via] = world.machines;
-  const replicasOf = (key) => world.page.reports.call(via.id, 'report', { key });
+  const replicasOf = (key) => world.page.reports.call(via.id, 'report', { keys: [key] });
   const page = await world.openPage();
   const { value: reports } = await world.scheduler.settle(
     page.run(() => Promise.all(KEYS.map(replicasOf))),
   );
   const isStranded = ({ replicas }) => replicas.every((id) => leavers.some((one) => one.id === id));
   const keys = reports
-    .map(({ node }) => node.key)
+    .map(({ node }) => node.named[0])
     .filter(isStranded)
     .map(({ key }) => key);
   // The leavers answer the checks, but never learn of their removal.

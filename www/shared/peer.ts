@@ -6,6 +6,7 @@ import type {
   Conflict,
   FrameCounts,
   GossipReport,
+  KeyPage,
   NodeReport,
   NodeView,
   PeerRing,
@@ -186,10 +187,13 @@ export interface Peer {
   frame(): ArrayLike<number>;
   /** Frames taken, and those that were not, by reason. */
   counts(): FrameCounts;
-  /** Records the node's events, and every change of `key`, for the next five seconds. */
-  watch(key: string | undefined): void;
+  /** Records the node's events, and every change of these keys, for the next five seconds. */
+  watch(keys: string[]): void;
+  /** Tells observers what the sender of the latest request calls it and its client. */
+  labelRequest(number: number, client?: string, tag?: number): void;
+  keyPage(cursor: string): KeyPage;
   followGossip(about: number, fromEvent: number): GossipReport;
-  report(key: string | undefined, fromEvent: number, viewDigest: string): NodeReport;
+  report(keys: string[], fromEvent: number, viewDigest: string): NodeReport;
   /** Returns the settings that all nodes of the ring must share. */
   settings(): RingSettings;
   /** Describes a write that has just succeeded, given its number, its key and its new context. */

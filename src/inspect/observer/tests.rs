@@ -1,10 +1,13 @@
 use std::rc::Rc;
 
 use super::*;
+use crate::api::observer::{KeyCopies, Step};
+use crate::api::traces::ChangeReason;
 use crate::base::id::NodeId;
+use crate::observer::reports::{ReportObserver, Times};
 use crate::base::time::{Now, WallTime};
 use crate::host::founders::Founder;
-use crate::host::{Founding, Start};
+use crate::host::{Founding, Host, Start};
 use crate::protocol::message::{Op, Put};
 use crate::settings::peer::PeerOptions;
 use crate::wire::Secret;
@@ -35,6 +38,10 @@ fn open(name: &str, founders: &[&str], journal: &[u8]) -> Result<Host, String> {
     let seed = u64::from(name.as_bytes()[0]);
     Host::open_with_founders(start, "", journal, at(0.0), seed, &founders)
         .map_err(|e| e.to_string())
+}
+
+fn cart() -> Key {
+    Key::new(CART.as_bytes())
 }
 
 fn at(ms: f64) -> Now {
@@ -78,7 +85,7 @@ impl Ring {
     }
 
     fn watch(&mut self) {
-        self.hosts.iter_mut().for_each(|host| watch(host, at(self.ms).monotonic, Some(CART)));
+        self.hosts.iter_mut().for_each(|host| host.watch(at(self.ms).monotonic, &[cart()]));
     }
 
     fn put(&mut self, via: usize, key: &str, value: &str, context: Clock) {
@@ -88,13 +95,25 @@ impl Ring {
     }
 
     fn report(&self, node: usize, from_event: u64) -> NodeReport {
-        let query = Query { key: Some(CART), from_event, view_digest: "" };
+        let query = Query { keys: &[cart()], from_event, view_digest: "" };
         PeerView::new(&self.hosts[node]).report(at(self.ms).monotonic, &query)
+    }
+
+    /// Passes a node's report to an observer whose clock is the nodes'.
+    fn steps(&self, observer: &mut ReportObserver, node: usize, from_event: u64) -> Vec<Step> {
+        let NodeReport { observation, events_ms, .. } = self.report(node, from_event);
+        let times = Times { asked_ms: self.ms, now_ms: self.ms, events_ms: &events_ms };
+        let observation = decode_observation(&observation).unwrap();
+        observer.on_report(self.id(node), observation, &times, true)
+    }
+
+    fn id(&self, node: usize) -> NodeId {
+        self.hosts[node].id()
     }
 
     /// The types of a node's events that belong to an exchange.
     fn story(&self, node: usize, from_event: u64) -> String {
-        let events = self.report(node, from_event).events;
+        let events = self.steps(&mut ReportObserver::default(), node, from_event);
         let types = events.iter().filter(|event| event.exchange.is_some()).map(|event| {
             serde_json::to_value(&event.detail).unwrap()["type"].as_str().unwrap().to_owned()
         });
@@ -102,7 +121,7 @@ impl Ring {
     }
 
     fn stamps(&self, node: usize) -> Vec<String> {
-        let copies = self.report(node, 0).key.unwrap().copies;
+        let copies = self.report(node, 0).named.remove(0).copies;
         copies.into_iter().flat_map(|copy| copy.versions).map(|one| one.stamp).collect()
     }
 }
@@ -116,7 +135,7 @@ fn founders_own_one_range_each_and_the_cart_belongs_to_the_first_three() {
     owners.dedup();
     assert_eq!(owners, [1, 2, 3, 4, 5, 0].map(Some));
     let ids: Vec<u32> = ring.hosts.iter().map(|host| host.id().0).collect();
-    assert_eq!(reports[A].key.as_ref().unwrap().replicas, ids[..3]);
+    assert_eq!(reports[A].named[0].replicas, ids[..3]);
 }
 
 #[test]
@@ -146,7 +165,7 @@ fn a_write_is_reported_under_one_exchange_by_its_coordinator_and_its_replicas() 
     );
     assert_eq!(ring.story(C, 0), "receive change send");
     assert_eq!(ring.story(D, 0), "");
-    let exchange = |node| ring.report(node, 0).events.into_iter().find_map(|one| one.exchange);
+    let exchange = |node| { let steps = ring.steps(&mut ReportObserver::default(), node, 0); steps.into_iter().find_map(|one| one.exchange) };
     assert_eq!(exchange(A), exchange(C));
     assert_eq!(ring.story(A, ring.report(A, 0).next_event), "");
 }
@@ -157,13 +176,13 @@ fn a_hint_is_reported_until_its_handoff() {
     ring.down = Some(C);
     ring.put(A, CART, "milk", Clock::default());
     ring.run(1_000);
-    let copies = ring.report(D, 0).key.unwrap().copies;
+    let copies = ring.report(D, 0).named.remove(0).copies;
     let targets: Vec<_> = copies.iter().map(|copy| copy.hint_for).collect();
     assert_eq!(targets, [Some(ring.hosts[C].id().0)]);
     ring.down = None;
     ring.watch();
     ring.run(4_000);
-    assert_eq!(ring.story(D, 0), "send receive change notice");
+    assert_eq!(ring.story(D, 0), "send receive change");
     assert_eq!((ring.stamps(D), ring.stamps(C)), (Vec::new(), ring.stamps(A)));
 }
 
@@ -196,7 +215,7 @@ fn a_trace_samples_a_burst_stays_bounded_and_ends_with_its_lease() {
     let story = ring.story(A, 0);
     assert_eq!((story.matches("request").count(), story.matches("response").count()), (12, 12));
     (1..30).for_each(|round| burst(&mut ring, round));
-    assert_eq!((ring.report(A, 0).events.len(), ring.report(A, 0).requests), (1_024, 600));
+    assert_eq!((ring.report(A, 0).events_ms.len(), ring.report(A, 0).requests), (1_024, 600));
     ring.run(7_000);
     assert!(ring.hosts.iter().all(|host| host.trace().is_none()));
 }
@@ -205,7 +224,7 @@ fn a_trace_samples_a_burst_stays_bounded_and_ends_with_its_lease() {
 fn a_long_value_is_cut_between_two_characters() {
     let mut ring = Ring::new();
     ring.put(A, CART, &"€".repeat(1_000), Clock::default());
-    let copies = ring.report(A, 0).key.unwrap().copies;
+    let copies = ring.report(A, 0).named.remove(0).copies;
     let value = serde_json::to_value(&copies[0].versions[0].version.value).unwrap();
     assert_eq!(value, "€".repeat(66));
 }
@@ -221,6 +240,83 @@ fn the_newest_versions_are_those_that_no_other_supersedes() {
     let (eggs, tea) = (ring.stamps(A).remove(0), ring.stamps(C).remove(0));
     let stamps = [milk, eggs.clone(), "not a stamp".into(), tea.clone()];
     assert_eq!(newest(&stamps), [eggs, tea]);
+}
+
+#[test]
+fn a_trace_of_large_records_is_bounded_by_bytes_and_reports_every_sibling() {
+    let mut ring = Ring::new();
+    for round in 0..200 {
+        ring.watch();
+        ring.put(A, CART, &format!("{round:200}"), Clock::default());
+        ring.run(5);
+    }
+    let report = ring.report(A, 0);
+    assert!(report.events_ms.len() < 1_024 && report.observation.len() < 1 << 20);
+    let mut observer = ReportObserver::default();
+    ring.steps(&mut observer, A, report.next_event);
+    let KeyCopies { newest, .. } = observer.copies(&cart(), &[(ring.id(A), None)]);
+    let stored = ring.hosts[A].copies(&cart()).remove(0).versions;
+    assert_eq!((newest.len(), stored.len() > VALUES_MAX), (stored.len(), true));
+}
+
+#[test]
+fn a_request_is_the_same_in_whichever_order_its_nodes_report() {
+    let mut ring = Ring::new();
+    ring.down = Some(C);
+    ring.watch();
+    ring.put(A, CART, "milk", Clock::default());
+    ring.run(1_000);
+    let observe = |order: [usize; 3]| {
+        let mut observer = ReportObserver::default();
+        order.into_iter().for_each(|node| _ = ring.steps(&mut observer, node, 0));
+        let trace = observer.trace(&cart()).unwrap();
+        let changes = trace.changes.iter().map(|it| (it.node, it.hint_for, it.reason, it.peer));
+        let calls = trace.requests[0].calls.iter();
+        let calls = calls.map(|it| (it.node, it.fallback_for, it.timed_out_ms.is_some()));
+        let route = observer.take_routes(f64::MAX).remove(0);
+        assert!(observer.take_routes(f64::MAX).is_empty());
+        (changes.collect::<Vec<_>>(), calls.collect::<Vec<_>>(), route.unreached)
+    };
+    let ([a, b, c, d], write) = ([A, 1, C, D].map(|node| ring.id(node).0), ChangeReason::Write);
+    let changes = vec![(a, None, write, None), (b, None, write, Some(a)), (d, Some(c), write, Some(a))];
+    let calls = vec![(a, None, false), (b, None, false), (c, None, true), (d, Some(c), false)];
+    for order in [[A, 1, D], [D, 1, A], [1, A, D]] {
+        assert_eq!(observe(order), (changes.clone(), calls.clone(), vec![c]));
+    }
+}
+
+#[test]
+fn a_killed_node_is_unreported_only_if_a_write_may_have_reached_it_after_its_report() {
+    let unreported = |is_written_first: bool, has_lost_disk: bool| {
+        let (mut ring, mut observer) = (Ring::new(), ReportObserver::default());
+        ring.watch();
+        ring.steps(&mut observer, C, 0);
+        for is_write in [is_written_first, !is_written_first] {
+            ring.run(10);
+            match is_write {
+                true => ring.put(A, CART, "milk", Clock::default()),
+                false => observer.on_stopped(ring.id(C), has_lost_disk, ring.ms),
+            }
+        }
+        ring.steps(&mut observer, A, 0);
+        let nodes = [A, C, D].map(|node| (ring.id(node), None));
+        let other = observer.copies(&Key::new(b"other"), &nodes[..2]).unreported.len();
+        assert_eq!(other, 2 - usize::from(has_lost_disk));
+        observer.copies(&cart(), &nodes).unreported
+    };
+    let [c, d] = [C, D].map(|node| Ring::new().id(node).0);
+    assert_eq!(unreported(true, false), [c, d]);
+    assert_eq!(unreported(false, false), [d]);
+    assert_eq!(unreported(true, true), [d]);
+}
+
+#[test]
+fn a_write_has_made_nothing_only_if_its_node_had_stopped_before() {
+    let (node, mut observer) = (NodeId(1), ReportObserver::default());
+    observer.on_sent(1, node, Some(&cart()), 10.0);
+    observer.on_stopped(node, false, 20.0);
+    observer.on_sent(2, node, Some(&cart()), 30.0);
+    assert_eq!([1, 2].map(|tag| observer.fate_of_tag(tag).made), [None, Some(Vec::new())]);
 }
 
 #[test]

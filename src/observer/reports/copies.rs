@@ -43,8 +43,6 @@ impl ReportObserver {
     /// A node without a list of copies has not reported them.
     pub(super) fn describe(&self, nodes: Vec<(NodeId, Option<Vec<&Held>>)>) -> KeyCopies {
         let held = nodes.iter().flat_map(|(node, all)| all.iter().flatten().map(|it| (*node, *it)));
-        let all = held.clone().flat_map(|(_, held)| &held.versions);
-        let versioning = self.versioning.unwrap_or(Versioning::Dotted);
         let dot = |Seen { id, version }: &Seen| {
             let actor = self.actor_name(version.dot.actor);
             (id_text(*id), format!("{actor}:{}", version.dot.counter))
@@ -54,11 +52,11 @@ impl ReportObserver {
             hint_for: held.hint_for.map(|owner| owner.0),
             versions: self.shown(&held.versions),
         };
-        let dotted = all.clone().filter(|_| versioning == Versioning::Dotted);
+        let dotted = held.clone().filter(|(_, held)| held.versioning == Versioning::Dotted);
         KeyCopies {
             copies: held.clone().map(copy).collect(),
-            newest: self.shown(&Seen::newest(versioning, all)),
-            dots: Entries(dotted.map(dot).collect()),
+            newest: self.shown(&Held::newest(held.clone().map(|(_, held)| held))),
+            dots: Entries(dotted.flat_map(|(_, held)| &held.versions).map(dot).collect()),
             unreported: nodes.iter().filter(|it| it.1.is_none()).map(|it| it.0.0).collect(),
         }
     }

@@ -68,8 +68,8 @@ impl ReportObserver {
                 followed.tag = tag;
                 followed.earliest_ms = moment.at_ms - doubt_ms;
             }
-            Event::Reply { latency, ref result, .. } => {
-                followed.latency_ms = latency.as_ms_f64();
+            Event::Reply { latency_ms, ref result, .. } => {
+                followed.latency_ms = latency_ms;
                 followed.context = result.as_ref().ok().map(|(_, context)| context.clone());
             }
             _ => {}

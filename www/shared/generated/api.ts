@@ -763,6 +763,25 @@ export interface JudgedRead {
     returned: string[];
 }
 
+/**
+ * What some nodes store of a key.
+ */
+export interface KeyCopies {
+    copies: NodeCopy[];
+    /**
+     * The versions that no stored version supersedes.
+     */
+    newest: Version[];
+    /**
+     * The dot of each version by its id, if the ring uses dots.
+     */
+    dots: Entries<string>;
+    /**
+     * The nodes that may store more, or less, than they have reported.
+     */
+    unreported: number[];
+}
+
 export interface KeyCounts {
     replicated: number;
     hinted: number;
@@ -778,6 +797,17 @@ export interface KeyMark {
      */
     angle: number;
     state: KeyState;
+}
+
+/**
+ * Some of a node's keys, in the order of the ring.
+ */
+export interface KeyPage {
+    keys: PagedKey[];
+    /**
+     * Pass it for the next page. Null on the last.
+     */
+    cursor: string | null;
 }
 
 /**
@@ -1026,6 +1056,8 @@ export interface MemberStatus {
  */
 export type Membership = "joining" | "member" | "leaving" | "removed";
 
+export type MessageRole = "write" | "read" | "forward" | "hint" | "handoff" | "read_repair" | "acknowledgement" | "refusal" | "response" | "other";
+
 export type MessageState = "flying" | "held" | "lost";
 
 /**
@@ -1108,6 +1140,12 @@ export interface NodeCheck {
     journal_damage: JournalDamage | null;
 }
 
+export interface NodeCopy {
+    node: number;
+    hint_for: number | null;
+    versions: Version[];
+}
+
 export interface NodeMoves {
     node: number;
     /**
@@ -1171,8 +1209,18 @@ export interface NodeReport {
      * Null if the observer has this view already.
      */
     view: ReportedView | null;
-    key: KeyReport | null;
-    events: TraceEvent[];
+    /**
+     * The keys that the observer has named, in its order.
+     */
+    named: KeyReport[];
+    /**
+     * The events and those keys, encoded for `RingObserver`.
+     */
+    observation: string;
+    /**
+     * When each event happened.
+     */
+    events_ms: number[];
     /**
      * The id from which to request events next time.
      */
@@ -1438,6 +1486,11 @@ export interface PageWrite {
     clock: string | null;
 }
 
+export interface PagedKey {
+    key: Value;
+    copies: ReportedCopy[];
+}
+
 /**
  * A point in one of the paper's figures.
  */
@@ -1575,6 +1628,28 @@ export interface Receipt {
 }
 
 /**
+ * A put that all its nodes have recorded.
+ */
+export interface RecordedWrite {
+    route: Route;
+    key: string;
+    value: string;
+    via: number;
+    need: number;
+    latency_ms: number;
+    /**
+     * Whether the page has sent it without a client's name.
+     */
+    is_shoppers: boolean;
+    steps: RequestStep[];
+    /**
+     * The nodes that have stored it, and whether one of them had a hint for the key before.
+     */
+    stored: number[];
+    has_met_hint: boolean;
+}
+
+/**
  * Records have reached the node `to`.
  */
 export interface RecoveryEvent {
@@ -1628,6 +1703,22 @@ export interface RefusedKey {
 export interface RemovalResult {
     node: number;
     refusal: string | null;
+}
+
+/**
+ * A replica has received a version by read repair, anti-entropy or a transfer.
+ */
+export interface Repair {
+    at_ms: number;
+    reason: ChangeReason;
+    node: number;
+    source: number | null;
+    was_empty: boolean;
+    /**
+     * Whether it had lost its copy with its disk.
+     */
+    is_refill: boolean;
+    exchange: string | null;
 }
 
 /**
@@ -1711,10 +1802,33 @@ export interface ReportedView {
 }
 
 /**
+ * What the nodes have reported of a request's effect.
+ */
+export interface RequestFate {
+    /**
+     * The ids of the versions that a write has made. Null if that has not been reported.
+     */
+    made: string[] | null;
+    /**
+     * Whether a read lacks a write that was acknowledged before it began.
+     */
+    is_stale: boolean;
+}
+
+/**
  * The outcome of a finished request. A write is *due* if it was acknowledged before the read
  * began.
  */
 export type RequestOutcome = "current" | "siblings" | "stale" | "missing" | "failed";
+
+/**
+ * A coordinator calls a node, or counts its acknowledgement.
+ */
+export interface RequestStep {
+    is_acknowledgement: boolean;
+    node: number;
+    fallback_for: number | null;
+}
 
 /**
  * The keys that have regained all their replicas in a recovery, by what supplied the last.
@@ -2007,6 +2121,21 @@ export interface RingStatus {
      * Why the node cannot serve every read and write.
      */
     problem: string | null;
+}
+
+/**
+ * The path of a finished request, as in [`SampledRequest`](super::outcomes::SampledRequest).
+ */
+export interface Route {
+    op: number;
+    tag: number | null;
+    began_ms: number;
+    is_read: boolean;
+    is_failed: boolean;
+    node: number;
+    replicas: number[];
+    fallbacks: number[];
+    unreached: number[];
 }
 
 /**
@@ -2387,6 +2516,28 @@ export interface StatusDetails {
     zone_error: string | null;
 }
 
+/**
+ * An event of a node, for the page's animation.
+ */
+export interface Step {
+    /**
+     * Orders the events of one node.
+     */
+    id: number;
+    node: number;
+    /**
+     * By the page's clock.
+     */
+    at: number;
+    /**
+     * The same on all nodes for the events of one request, handoff or repair.
+     */
+    exchange: string | null;
+    detail: StepDetail;
+}
+
+export type StepDetail = { type: "request"; op: OpKind; key: Value; value: Value | null; client: string | null; tag: number | null } | { type: "quorum"; need: number } | { type: "acknowledgement"; node: number; stands_in_for: number | null } | { type: "timeout"; node: number } | { type: "response"; outcome: Outcome; latency_ms: number; error: string | null; versions: Version[] } | { type: "send"; message: TracedMessage } | { type: "receive"; message: TracedMessage } | { type: "change"; key: Value; hint_for: number | null; reason: ChangeReason } | { type: "news"; kind: NewsKind; about: number; by: LearnedBy };
+
 export interface StoredHint {
     for: string;
     key: Value;
@@ -2444,18 +2595,6 @@ export interface Throttle {
     late: number;
 }
 
-export type TraceDetail = { type: "request"; number: number; op: OpKind; key: Value; value: Value | null } | { type: "quorum"; need: number } | { type: "acknowledgement"; node: number; stands_in_for: number | null } | { type: "response"; outcome: Outcome; latency_ms: number; error: string | null; found: ReportedCopy | null } | { type: "send"; message: TracedMessage } | { type: "receive"; message: TracedMessage } | { type: "change"; key: Value; before: ReportedCopy[]; after: ReportedCopy[] } | { type: "notice"; kind: EventKind; about: number | null; source: TracedMessage | null; by?: LearnedBy };
-
-export interface TraceEvent {
-    id: number;
-    at_ms: number;
-    /**
-     * The same on all nodes for the events of one request, handoff or repair.
-     */
-    exchange: string | null;
-    detail: TraceDetail;
-}
-
 /**
  * A message that asks a node to read, store or coordinate.
  */
@@ -2473,6 +2612,10 @@ export interface TracedCall {
      * When a response without a version arrived. It may be counted later, or never.
      */
     empty_ms: number | null;
+    /**
+     * When the caller gave up waiting for a response.
+     */
+    timed_out_ms?: number;
     is_refused: boolean;
     /**
      * The node's response to a read.
@@ -2493,6 +2636,10 @@ export interface TracedChange {
      * The other node that took part, if there was one.
      */
     peer: number | null;
+    /**
+     * That node or, if it has only passed on a read's response, the replica that had the version.
+     */
+    source: number | null;
 }
 
 export interface TracedMessage {
@@ -2501,9 +2648,10 @@ export interface TracedMessage {
      */
     peer: number;
     /**
-     * The same numbers as in an animation frame.
+     * What an animation frame draws it as.
      */
     kind: number;
+    role: MessageRole;
     key: Value | null;
     hint_for: number | null;
 }

@@ -24,6 +24,7 @@ function agentWith(allowsFaults = false) {
   const peer = {
     get: vi.fn(() => ++requests),
     watch: vi.fn(),
+    labelRequest: vi.fn(),
     report: vi.fn(),
   };
   const node = { peer, incarnation: 5, reply: { outcome: 'get' } as object };
@@ -104,21 +105,13 @@ test('1,024 commands may be in progress, and further ones are dropped', async ()
   expect(await send('report', {})).toHaveLength(1);
 });
 
-test('a report names the last 16 clients and uses a cursor, both of this incarnation', async () => {
+test('a report uses a cursor only in its incarnation', async () => {
   const { send, node } = agentWith();
-  const clients = async (query = {}) => {
-    const [{ value }] = (await send('report', query)) as [{ value: { clients: object } }];
-    return Object.entries(value.clients).map((pair) => pair.join(''));
-  };
-  for (const client of [...'abcdefghijklmnopq', undefined])
-    await send('request', { ...GET, client });
   const cursor = { incarnation: 5, fromEvent: 7, viewDigest: 'd' };
-  expect((await clients(cursor)).join('')).toMatch(/^2b3c.*17q$/);
+  await send('report', cursor);
   node.incarnation = 6;
-  expect(await clients(cursor)).toEqual([]);
+  await send('report', cursor);
   expect(node.peer.report.mock.calls.join(' ')).toBe(',7,d ,0,');
-  await send('request', { ...GET, client: 'z' });
-  expect(await clients()).toEqual(['19z']);
 });
 
 const version = (value: Uint8Array, more = {}) => ({ clock: {}, metadata: {}, value, ...more });

@@ -6,6 +6,7 @@ import { FAULT_MS_MAX } from './fault-time.ts';
 
 const SIDE_MAX = 256;
 const CLIENT_CHARS_MAX = 32;
+const KEYS_MAX = 8;
 
 // The message of each rule says what it allows.
 const text = z.string('a string');
@@ -28,11 +29,15 @@ const sides = z
   .check(z.refine(([one, other]) => !one.some((node) => other.includes(node)), SIDES));
 
 const CLIENT = `up to ${CLIENT_CHARS_MAX} characters`;
+const KEYS = `a list of up to ${KEYS_MAX} strings`;
 const METADATA = 'an object whose values are strings';
 
 const ARGUMENTS = {
   report: z.object({
-    key: z.optional(text),
+    /** The keys whose versions and hints to report, and whose changes to record. */
+    keys: z.optional(z.array(z.string(KEYS), KEYS).check(z.maxLength(KEYS_MAX, KEYS))),
+    /** Asks for a page of the node's own keys: the first, or the one that follows this cursor. */
+    page: z.optional(text),
     /** Without the node's current incarnation, the next two are ignored and no events are sent. */
     incarnation: z.optional(number),
     fromEvent: z.optional(number),
@@ -63,6 +68,8 @@ const ARGUMENTS = {
     context: z.optional(text),
     /** A name for observers to show. */
     client: z.optional(z.string(CLIENT).check(z.maxLength(CLIENT_CHARS_MAX, CLIENT))),
+    /** The number by which its sender finds it in the nodes' events. */
+    tag: z.optional(z.uint32('a whole number')),
     /** The quorum of a get. By default, the ring's R. */
     r: z.optional(z.uint32('a whole number')),
     /** Whether a get may say "not found" although only fallback nodes have responded. */
@@ -95,5 +102,7 @@ export function validated(message: object): Command {
   if (issue && field === undefined) throw invalid('args', args, 'an object');
   if (issue && field) throw invalid(field, args?.[field as string], issue.message);
   if (typeof args?.key === 'string') checkKey(args.key);
-  return message as Command;
+  const command = message as Command;
+  if (command.type === 'report') for (const key of command.args.keys ?? []) checkKey(key);
+  return command;
 }

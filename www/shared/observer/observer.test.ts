@@ -120,7 +120,34 @@ test('a key that is too long is refused in a request and in a query', async () =
   const get = (key: string) => observer.call(host.id, 'request', { op: 'get', key });
   expect((await get(longest)).outcome).toBe('ok');
   await expect(get(`${longest}k`)).rejects.toThrow(error);
-  await expect(observer.call(host.id, 'report', { key: `${longest}k` })).rejects.toThrow(error);
+  await expect(observer.call(host.id, 'report', { keys: [`${longest}k`] })).rejects.toThrow(error);
+});
+
+test('a report covers up to eight named keys, in their order', async () => {
+  const { host, observer } = await observed();
+  const keys = [...'hgfedcba'];
+  for (const key of keys.slice(1))
+    await observer.call(host.id, 'request', { op: 'put', key, value: `in ${key}` });
+  const { node } = await observer.call(host.id, 'report', { keys });
+  const values = node?.named.map(({ key, copies }) => [key, copies[0]?.versions[0]?.version.value]);
+  expect(values).toEqual(keys.map((key) => [key, key === 'h' ? undefined : `in ${key}`]));
+  await expect(observer.call(host.id, 'report', { keys: [...keys, 'i'] })).rejects.toThrow(
+    'allowed a list of up to 8 strings',
+  );
+});
+
+test('a node lists its own keys in pages of 32', async () => {
+  const { host, observer } = await observed();
+  const keys = Array.from({ length: 64 }, (_, i) => `key ${i}`);
+  for (const key of keys) await observer.call(host.id, 'request', { op: 'put', key, value: key });
+  const pageAfter = async (page: string) => (await observer.call(host.id, 'report', { page })).page;
+  const first = await pageAfter('');
+  const second = await pageAfter(first?.cursor ?? '');
+  expect([first?.keys.length, second?.keys.length, second?.cursor]).toEqual([32, 32, null]);
+  const listed = [first, second].flatMap((page) => page?.keys ?? []);
+  expect(listed.map(({ key }) => key).sort()).toEqual([...keys].sort());
+  for (const { key, copies } of listed) expect(copies[0]?.versions[0]?.version.value).toBe(key);
+  await expect(pageAfter('no cursor!')).rejects.toThrow('page: allowed the cursor of a page');
 });
 
 test('a report has events only for an observer that has a cursor', async () => {
@@ -128,7 +155,7 @@ test('a report has events only for an observer that has a cursor', async () => {
   const { incarnation } = await observer.call(host.id, 'report', {});
   await request('put');
   const events = async (query: object) =>
-    (await observer.call(host.id, 'report', query)).node?.events;
+    (await observer.call(host.id, 'report', query)).node?.events_ms;
   expect(await events({})).toEqual([]);
   expect(await events({ incarnation })).not.toEqual([]);
 });

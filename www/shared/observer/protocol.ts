@@ -5,6 +5,7 @@ import type {
   Conflict,
   GossipReport,
   JournalDamage,
+  KeyPage,
   NodeReport,
   Outcome,
   Receipt,
@@ -53,12 +54,12 @@ export interface Report extends FaultStatus {
   siblingPaths: string[];
   /** The nodes that cannot connect to it. */
   conflicts: Conflict[];
-  /** The names that clients gave, by the number of their request. */
-  clients: Record<number, string>;
   /** Null while the node is not running. */
   node: NodeReport | null;
   /** Present if the query asks for it, and the node is running. */
   gossip?: GossipReport;
+  /** Likewise. */
+  page?: KeyPage;
 }
 
 export interface ClientResponse {
@@ -95,6 +96,9 @@ export const BINARY_BYTES_MAX = 4_096;
 
 /** The error of a result that exceeds a packet. */
 export const RESPONSE_TOO_LARGE = 'the response is too large for the page; use the HTTP API';
+
+/** Returns a request's `tag`. It is random, because several pages may send requests. */
+export const newTag = (): number => crypto.getRandomValues(new Uint32Array(1))[0] ?? 0;
 
 export const encodeBody = (message: object): Uint8Array =>
   new TextEncoder().encode(JSON.stringify(message));

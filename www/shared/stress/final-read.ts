@@ -59,7 +59,9 @@ async function unrestOf(ring: StressRing, keys: readonly string[]): Promise<stri
   // Hints for the keys of other clients do not matter.
   for (const key of keys) {
     const holder = (await ring.survey(key)).find(({ report }) =>
-      (report?.node?.key?.copies ?? [{ hint_for: 0 }]).some(({ hint_for }) => hint_for !== null),
+      (report?.node?.named[0]?.copies ?? [{ hint_for: 0 }]).some(
+        ({ hint_for }) => hint_for !== null,
+      ),
     );
     if (holder) return `${holder.name} has not handed off its hinted replica of ${key}`;
   }

@@ -88,9 +88,10 @@ export class StressRing {
   /** Asks every member for its report, with its copies of `key`. */
   async survey(key?: string): Promise<Member[]> {
     const ids = new Set([...this.links.nodes(), ...this.members.map(({ id }) => id)]);
+    const query = { keys: key === undefined ? [] : [key] };
     const ask = async (id: number): Promise<[number, Report | null]> => {
       const how = { gateway: this.#gateway(id), timeoutMs: REPORT_TIMEOUT_MS };
-      return [id, await this.#observer.call(id, 'report', { key }, how).catch(() => null)];
+      return [id, await this.#observer.call(id, 'report', query, how).catch(() => null)];
     };
     const reports = new Map(await Promise.all([...ids].map(ask)));
     for (const [id, report] of reports) {
@@ -114,7 +115,7 @@ export class StressRing {
       { key },
       { timeoutMs: REPORT_TIMEOUT_MS },
     );
-    const replicas = report.node?.key?.replicas ?? [];
+    const replicas = report.node?.named[0]?.replicas ?? [];
     return this.members.flatMap((one) => (replicas.includes(one.id) ? one.name : []));
   }
 

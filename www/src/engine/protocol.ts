@@ -31,6 +31,7 @@ import type {
   Tried,
   ValidScenario,
   Why,
+  WorldNode,
   WorldState,
 } from './types';
 
@@ -98,13 +99,9 @@ export const MEMBERS_MAX = 12;
 /** The page keeps no more marks: a cut through a ring of a thousand makes as many in a second. */
 export const MARKS_MAX = 4000;
 
-export interface Snapshot {
-  isFork?: boolean;
+/** The part of a snapshot that real nodes cannot report. */
+interface SimulatedPast {
   revision: number;
-  now: number;
-  state: WorldState;
-  ring: Ring;
-  ops: OpView[];
   beliefs: Belief[];
   /** The newest events of every kind, oldest first. */
   recent: LogEvent[];
@@ -113,14 +110,30 @@ export interface Snapshot {
   marksTo: number;
   /** The run's actions up to now, in the order of time. */
   actions: RunAction[];
-  /** The latest one, which may have ended. */
-  incident?: Incident;
   /** The faults of all incidents. */
   faults: RunAction[];
   /** The loads begun up to now, in the order of time. */
   loads: LoadAct[];
   /** The newest operations of loads that were refused or had no answer, newest first. */
   failed: OpView[];
+  node: NodeView | null;
+}
+
+/** Only the simulator knows more of a node than its state and its hints. */
+export interface RingState extends Partial<Omit<WorldState, 'nodes'>> {
+  nodes: Record<string, Pick<WorldNode, 'state' | 'hints'> & Partial<WorldNode>>;
+}
+
+export type SimulatedSnapshot = Snapshot & SimulatedPast & { state: WorldState };
+
+export interface Snapshot extends Partial<SimulatedPast> {
+  isFork?: boolean;
+  now: number;
+  state: RingState;
+  ring: Ring;
+  ops: OpView[];
+  /** The latest one, which may have ended. */
+  incident?: Incident;
   /** The latest join, leave, failure or recovery, and who knows of it. */
   news?: News | null;
   health?: HealthReport;
@@ -128,7 +141,6 @@ export interface Snapshot {
   key: KeyView | null;
   /** The nodes whose copy of that key is only in their write buffer. */
   buffering?: number[];
-  node: NodeView | null;
   spots: Record<string, Spot>;
   /** To the view's questions, under the same names. */
   answers?: { [R in Reader]?: ReturnType<Sim[R]> };
@@ -139,6 +151,13 @@ export interface Snapshot {
   keyNames?: Record<string, string>;
 }
 
+/** Returns when a fault last began or ended, or `-Infinity` if there has been none. */
+export const faultAtOf = ({ faults = [], live, now }: Snapshot): number =>
+  Math.max(
+    live?.faultAt || -Infinity,
+    ...faults.map(({ from_ms, to_ms = Infinity }) => (to_ms <= now ? to_ms : from_ms)),
+  );
+
 /** What the picture of a live ring shows in addition. Nodes are given by their index. */
 export interface LiveFacts {
   /** The order of the zones. A live ring does not list its former members, which would give it. */
@@ -147,11 +166,20 @@ export interface LiveFacts {
   places: string[];
   /** The nodes that have not reported what they store of the selected key. */
   unreported: number[];
-  /** The dot of each version of that key, by the version's name, if the ring uses dots. */
+  /** The dot of each version of that key, by the version's id, if the ring uses dots. */
   dots: Record<string, string>;
   /** The number of each node's colour. A simulated node has that of its index. */
   tints: number[];
+  /** When a fault last began or ended, or else 0. */
+  faultAt: number;
+  /** The latest one that has been shown. */
+  handoff?: Handoff;
+  /** Whether that has followed the latest fault and the latest request. */
+  isHandedOff: boolean;
 }
+
+/** `node` has delivered its hint to `peer`. */
+export type Handoff = Pick<LogEvent, 'node' | 'peer' | 'key' | 'at_ms'>;
 
 /** What a worker with a simulated world answers. */
 export interface SimCalls {
@@ -159,7 +187,7 @@ export interface SimCalls {
   tick: { in: { to: number; until?: string }; out: Moved };
   /** No event comes between the command and the `further` ones. */
   command: { in: { json: string; further?: string[] }; out: Moved };
-  snapshot: { in: Ask; out: Snapshot };
+  snapshot: { in: Ask; out: SimulatedSnapshot };
   event: { in: { id: number }; out: LogEvent | null };
   state: { in: Record<never, never>; out: WorldState };
   /** A replay keeps no log and no checkpoints. */

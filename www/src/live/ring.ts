@@ -6,7 +6,7 @@ import { RunningElsewhere } from '../engine/peer/claim';
 import type { LocalNodes } from '../engine/peer/local-nodes';
 import { peerModule } from '../engine/peer/module';
 import { inWords } from '../engine/peer/refused';
-import { Reports, type Step } from '../engine/peer/reports';
+import { Reports } from '../engine/peer/reports';
 import type { KeyReport } from '../engine/types';
 import type { RingClass } from '../state/classroom';
 import { CART } from '../state/content/scenarios';
@@ -30,7 +30,6 @@ import { LiveDetection } from './observing/detection';
 import { Follower } from './observing/follower';
 import { LiveHealth } from './observing/health';
 import { IDLE_MINUTES, IdleLimit } from './observing/idle-limit';
-import { LastReports } from './observing/last-reports';
 import { Ledger } from './observing/ledger';
 import {
   isBlocked,
@@ -40,10 +39,9 @@ import {
   withPresumptions,
 } from './observing/members';
 import { LiveOutcomes } from './observing/outcomes';
-import { Recorder } from './observing/recorder';
 import { RecoveryReplay } from './observing/recovery-replay';
-import { Repairs } from './observing/repairs';
 import { Replay } from './observing/replay';
+import { Sample } from './observing/sample';
 import { SavedChanges } from './observing/saved-changes';
 import { Settling } from './observing/settling';
 import { Transports } from './observing/transports';
@@ -80,10 +78,8 @@ export class LiveRing extends Emitter<'reported'> {
       connectVisit(this.reports, this.members, cart, this.zones.homes, (key, via) =>
         this.saved.onAccepted(key, via),
       ),
-    onResponse: (request, beganAt, ...response) => {
-      const outcome = this.outcomes.onResponse(request, beganAt, ...response);
-      this.recorder.onVerdict({ op: request.op, key: request.key, beganAt, outcome });
-    },
+    onResponse: (request, ...response) =>
+      this.sample.onVerdict(request.tag, this.outcomes.onResponse(request, ...response)),
     onFilled: () => {
       this.outcomes.onFilled();
       this.health?.hurry();
@@ -94,12 +90,10 @@ export class LiveRing extends Emitter<'reported'> {
   readonly idleLimit = new IdleLimit(() => this.fail(DISCONNECTED));
   readonly startProgress = new StartProgress();
   readonly replay: Replay;
-  readonly lastReports = new LastReports();
-  readonly recorder = new Recorder();
+  readonly sample = new Sample();
   readonly transports = new Transports();
   readonly follower: Follower = new Follower(this);
   readonly detection: LiveDetection = new LiveDetection(this);
-  readonly repairs: Repairs = new Repairs(this);
   readonly recovery: RecoveryReplay = new RecoveryReplay(this);
   readonly stage: Stage = new Stage(this);
   readonly visit: Visit;
@@ -238,9 +232,10 @@ export class LiveRing extends Emitter<'reported'> {
   /** Asks a running member where a key belongs. */
   async placementOf(key: string): Promise<KeyReport> {
     const member = this.members.find((it) => it.observed?.report?.node?.membership === 'member');
-    const report = member && (await this.reports?.call(member.id, 'report', { key }));
-    if (!report?.node?.key) throw new Error('No node is running. Restart one first.');
-    return report.node.key;
+    const report = member && (await this.reports?.call(member.id, 'report', { keys: [key] }));
+    const [placement] = report?.node?.named ?? [];
+    if (!placement) throw new Error('No node is running. Restart one first.');
+    return placement;
   }
 
   joinClass(room: RingClass): void {
@@ -285,7 +280,7 @@ export class LiveRing extends Emitter<'reported'> {
     this.zones.update(this.members, this.isSettled);
     this.#noteFaults();
     this.detection.update();
-    this.repairs.update();
+    this.client.update(reports.observer);
     this.idleLimit.onMembers(this.members);
     if (this.isSettled) this.health?.onMembers(this.members);
     this.situation = this.recovery.situation(this.health?.situation() ?? null);
@@ -293,7 +288,7 @@ export class LiveRing extends Emitter<'reported'> {
     // A class's ring is not drawn before its text can be masked.
     const awaitsClass = this.visit.kind !== 'own' && this.visit.isClass && !this.room;
     if (reports.view && reports.key === this.#key && !awaitsClass)
-      this.stage.draw(reports.view.ring);
+      this.stage.draw(reports, reports.view.ring);
     this.emit('reported');
     // A quiet ring causes no updates, so a timer lets the start and pending requests expire.
     const isWaiting = !this.isSettled || run.snap?.ops.some(({ outcome }) => outcome === 'pending');
@@ -340,14 +335,12 @@ export class LiveRing extends Emitter<'reported'> {
       isPaused: () => !this.isSettled && (this.local?.areStarting ?? false),
       onReport: (node, report, roundTripMs) => {
         this.transports.onReport(node, report);
-        const askedAt = performance.now() - roundTripMs;
-        if (report.node) this.lastReports.onRunning(node, report.node.key?.key, askedAt);
-        else this.lastReports.onKilled(node);
         // The way to another machine says nothing about this one.
         if (this.reports?.isMetered || this.shoppers.isFilling || !this.isSettled) return;
         this.shoppers.throttle.onRoundTrip(roundTripMs);
       },
-      onSteps: (steps) => this.#onSteps(steps),
+      wantsExchanges: () => this.#wantsExchanges(),
+      onSteps: (steps) => this.replay.add(this.held?.onSteps(steps) ?? steps),
       onChange: this.#updateSoon,
     });
     this.reports.key = this.#key;
@@ -369,16 +362,10 @@ export class LiveRing extends Emitter<'reported'> {
   }
 
   /** The shop draws a sample of whole requests, and replays only news and a script's requests. */
-  #onSteps(all: readonly Step[]): void {
-    this.lastReports.onSteps(all);
-    this.detection.onSteps(all);
-    this.repairs.onSteps(all);
-    const steps = this.held?.onSteps(all) ?? all;
-    if (this.isShop) this.recorder.add(steps);
+  #wantsExchanges(): boolean {
     // Otherwise, the card of that client would be out of date when Ann's cart returns.
     const sentAt = this.client.requests[0]?.started_ms ?? -Infinity;
-    const wantsAll = !this.isShop || performance.now() < sentAt + EVENTS_KNOWN_MS;
-    this.replay.add(wantsAll ? steps : steps.filter(({ event }) => !event.exchange));
+    return !this.isShop || performance.now() < sentAt + EVENTS_KNOWN_MS;
   }
 
   /** Sixty phones cannot all poll each other, so a participant polls only the key's replicas. */
@@ -452,6 +439,7 @@ export class LiveRing extends Emitter<'reported'> {
     const [op] = this.client.requests;
     const via = op?.outcome === 'ok' ? this.member(op.via ?? '') : undefined;
     const isRecent = op && performance.now() < op.started_ms + EVENTS_KNOWN_MS;
-    if (isRecent && via && victims.includes(via.name)) this.replay.takeResponse(op, via.id);
+    if (isRecent && via && victims.includes(via.name))
+      this.replay.takeResponse(op, this.client.tagOf(op), via.id);
   }
 }

@@ -1,7 +1,8 @@
 /** Fills the store from which the ring is drawn: with one key, the whole shop, or a story's step. */
 
+import type { Reports } from '../engine/peer/reports';
 import type { Snapshot } from '../engine/protocol';
-import type { Ring, Version } from '../engine/types';
+import type { KeyCopies, KeyReport, Ring, Version } from '../engine/types';
 import type { RingClass } from '../state/classroom';
 import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import type { RunStore } from '../state/run-store';
@@ -13,11 +14,10 @@ import type { Shoppers } from './acting/shoppers';
 import { isCartKey } from './observing/carts';
 import type { LiveDetection } from './observing/detection';
 import type { Follower } from './observing/follower';
-import type { LastReports } from './observing/last-reports';
 import type { ObservedRing } from './observing/observed-ring';
 import { Picture, type Sources } from './observing/picture';
 import type { Replay } from './observing/replay';
-import { Sample } from './observing/sample';
+import type { Sample } from './observing/sample';
 import { Tints } from './observing/tints';
 import type { ZoneOrder } from './observing/zone-order';
 
@@ -25,7 +25,7 @@ interface StagedRing extends ObservedRing {
   readonly run: RunStore;
   readonly replay: Replay;
   readonly holding: HeldRequest | undefined;
-  readonly lastReports: LastReports;
+  readonly sample: Sample;
   readonly follower: Follower;
   readonly client: Client;
   readonly shoppers: Shoppers;
@@ -41,19 +41,18 @@ const NO_REPLAY: Sources['replay'] = {
   requests: [],
   handoff: null,
   news: null,
-  copiesBefore: () => undefined,
 };
 
 export class Stage {
   readonly #tints = new Tints();
-  readonly #sample = new Sample();
   #picture: Picture | null = null;
 
   constructor(private readonly live: StagedRing) {}
 
-  /** Undefined while the picture shows another key. */
+  /** As last reported, whereas the cards wait for the slowed-down messages. Undefined for another key. */
   get cartVersions(): Version[] | undefined {
-    return this.live.run.snap?.key?.key === CART ? this.#picture?.reportedVersions() : undefined;
+    const { run, reports } = this.live;
+    return reports && run.snap?.key?.key === CART ? this.#copies(reports, false).newest : undefined;
   }
 
   /** Whether the picture is replaying a recorded exchange. */
@@ -73,12 +72,12 @@ export class Stage {
   }
 
   /** `ring` is the newest view. */
-  draw(ring: Ring): void {
+  draw(reports: Reports, ring: Ring): void {
     const { run, ui, isShop, isNarrated, situation, follower, detection } = this.live;
-    const sources = this.#sources(ring);
+    const sources = this.#sources(reports, ring);
     const { key, mask } = sources;
     this.#picture = new Picture(sources);
-    const snap = { ...this.#picture.snapshot(), ...(isShop && this.#shop()) };
+    const snap = { ...this.#picture.snapshot(), ...(isShop && this.#shop(reports)) };
     // During a partition, who suspects one of the running nodes is no news.
     const isFalseAlarm =
       snap.news?.kind === 'failure' && sources.members[snap.news.about]?.state === 'up';
@@ -101,18 +100,33 @@ export class Stage {
     }
     this.advance(performance.now());
     if (isSame(run.snap, snap)) return;
-    run.marks = [];
     run.spots.clear();
     run.takeSnapshot(snap);
   }
 
-  /** On a held ring, a card is its node's latest report. */
-  #replayFor(key: string): Sources['replay'] {
-    const { replay, holding } = this.live;
-    if (!this.#showsReplay(key)) return NO_REPLAY;
-    if (!holding) return replay;
-    const { requests, handoff, news } = replay;
-    return { requests, handoff, news, copiesBefore: () => undefined };
+  /** With `isDelayed`, a node's copies are those before its first change that is yet to be shown. */
+  #copies({ nodes, observer }: Reports, isDelayed: boolean): KeyCopies {
+    const { members, replay, key } = this.live;
+    // A node that is leaving is not drawn, but may have the newest version.
+    const all = new Set([...members.map(({ id }) => id), ...nodes.keys()]);
+    const reporting = [...all].filter(
+      (id) => nodes.get(id)?.report?.node || nodes.get(id)?.report?.killed,
+    );
+    const before = Float64Array.from(reporting, (id) =>
+      isDelayed ? replay.firstUnshown(id, key) : 0,
+    );
+    const copies = observer.copies(key, Uint32Array.from(reporting), before);
+    copies.unreported.push(...[...all].filter((id) => !reporting.includes(id)));
+    return copies;
+  }
+
+  #placement(): KeyReport | undefined {
+    const { members, key } = this.live;
+    const reporters = members.flatMap(({ observed }) =>
+      observed?.key?.key === key ? observed : [],
+    );
+    const [newest] = reporters.sort((a, b) => (b.view?.revision ?? 0) - (a.view?.revision ?? 0));
+    return newest?.key ?? undefined;
   }
 
   /** The shop replays a visitor's requests, but not those of its shoppers. */
@@ -121,21 +135,21 @@ export class Stage {
     return !isShop || !key || (!follower.story && client.requests[0]?.key === key);
   }
 
-  #sources(ring: Ring): Sources {
-    const { reports, faultAt, room, isShop, shoppers, follower } = this.live;
-    const { lastReports, client } = this.live;
+  #sources(reports: Reports, ring: Ring): Sources {
+    const { faultAt, room, isShop, shoppers, follower, replay, holding } = this.live;
     const { story, step } = follower;
-    const [members, key] = [step?.members ?? this.live.members, story?.write.key ?? this.live.key];
-    const leavingCopies = [...(reports?.nodes.values() ?? [])].flatMap(
-      ({ id, report, key: held }) =>
-        report && held?.key === key && members.every((one) => one.id !== id) ? held.copies : [],
-    );
+    const members = story?.members ?? this.live.members;
+    const key = story?.write.key ?? this.live.key;
+    const showsReplay = this.#showsReplay(key);
     return {
-      ...{ members, key, leavingCopies, faultAt, isShop },
+      ...{ members, key, faultAt, isShop },
       ring: story?.ring ?? ring,
-      names: reports?.names ?? new Map(),
-      outdated: members.flatMap((it) => (lastReports.isOutdated(it, client.requests) ? it.id : [])),
-      replay: this.#replayFor(key),
+      placement: story?.placement ?? this.#placement(),
+      // On a held ring, a card is its node's latest report.
+      copies: step?.copies ?? this.#copies(reports, showsReplay && !holding),
+      fateOf: (exchange) => reports.observer.fateOfExchange(exchange),
+      names: reports.names,
+      replay: showsReplay ? replay : NO_REPLAY,
       tints: this.#tints.of(members.map(({ name }) => name)),
       zones: this.live.zones.names,
       hasShoppers: shoppers.areRunning,
@@ -143,10 +157,10 @@ export class Stage {
     };
   }
 
-  #shop(): Partial<Snapshot> {
-    const { situation, recorder, reports, members, faultAt, shoppers } = this.live;
-    this.#sample.add(recorder.collect(reports?.intervalMs ?? 0));
-    const answers = { requestSample: this.#sample.current(members, faultAt) };
+  #shop({ observer, reportedAt }: Reports): Partial<Snapshot> {
+    const { situation, sample, members, faultAt, shoppers } = this.live;
+    sample.add(observer.takeRoutes(reportedAt));
+    const answers = { requestSample: sample.current(members, faultAt) };
     const common = { actions: [shoppers.action], answers };
     return situation ? { ...common, health: situation.report, now: situation.now } : common;
   }

@@ -294,7 +294,7 @@ function settingOf(facts: LiveFacts, { snap }: Cart): Setting {
       snap.live?.unreported.includes(index) || (state !== 'up' && !hasLostDisk),
   );
   const named = (name: string): LiveNode | undefined => nodes.find((node) => node.name === name);
-  const isHandedOff = Boolean(snap.state.counters.hints_delivered);
+  const isHandedOff = snap.live?.isHandedOff ?? false;
   return {
     mayAsk: (name) => named(name)?.isLinked === true && named(name)?.membership === 'member',
     mayKill: (name) => named(name)?.acceptsFaults ?? false,

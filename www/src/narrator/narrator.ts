@@ -42,7 +42,7 @@ export function narrate(run: RunView, snap: Snapshot, outlook?: Outlook): Narrat
   // Until the outlook has loaded, the page can only go on with the work that it sees.
   if (outlook ? !isAtRest(outlook, snap.now) : work)
     return { statement: work ?? { is: 'settling' }, action: { do: 'continue' } };
-  const handoff = run.marks.findLast(({ kind, key }) => kind === 'hint-delivered' && key === CART);
+  const handoff = run.latestHandoff(CART);
   const since = Math.max(cart.faultAt, cart.shown[0]?.started_ms ?? 0);
   return narrateCart(cart, {
     mayAsk: () => true,

@@ -1,7 +1,7 @@
 /** The page's only model of a run: the engine's latest frame and snapshot. It does no I/O. */
 
 import { FrameView, LOST_KIND } from '../engine/frame';
-import { MARKS_MAX, type Moved, type Snapshot, type Spot } from '../engine/protocol';
+import { type Handoff, MARKS_MAX, type Moved, type Snapshot, type Spot } from '../engine/protocol';
 import type { Report } from '../engine/report';
 import type { Incident, LogEvent, OpView, RunAction, RunSettings } from '../engine/types';
 import { opening, type ScenarioJson } from './content/scenarios';
@@ -79,8 +79,8 @@ export class RunStore {
     snap.key = reused(this.snap?.key, snap.key);
     this.snap = snap;
     for (const [key, spot] of Object.entries(snap.spots)) this.spots.set(key, spot);
-    this.marks = [...this.marks, ...snap.marks].slice(-MARKS_MAX);
-    this.marksFrom = snap.marksTo;
+    this.marks = [...this.marks, ...(snap.marks ?? [])].slice(-MARKS_MAX);
+    this.marksFrom = snap.marksTo ?? 0;
   }
 
   get isScripted(): boolean {
@@ -130,8 +130,14 @@ export class RunStore {
     return this.snap?.ops.find((op) => op.outcome === 'pending' && op.coordinator) ?? null;
   }
 
+  latestHandoff(key: string): Handoff | undefined {
+    const shown = this.snap?.live?.handoff;
+    if (shown?.key === key) return shown;
+    return this.marks.findLast((event) => event.kind === 'hint-delivered' && event.key === key);
+  }
+
   /** When the latest network partition began. */
   cutSince(): number {
-    return this.snap?.faults.findLast((fault) => fault.kind === 'cut')?.from_ms ?? 0;
+    return this.snap?.faults?.findLast((fault) => fault.kind === 'cut')?.from_ms ?? 0;
   }
 }

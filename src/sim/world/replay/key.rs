@@ -8,7 +8,6 @@ use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::data::version::Versioning;
-use crate::describe::notice::Names;
 use crate::observer::event::{Event, Held, Seen};
 use crate::observer::key::{KeyObserver, Moment};
 use crate::protocol::message::Detail;

@@ -4,10 +4,16 @@ import { Peer, RingObserver } from '../../../pkg/dynamo_peer.js';
 import type { Timers } from '../../../shared/host/clock';
 import type { Target } from '../../../shared/links/dialler';
 import { addressesBeside, Observer } from '../../../shared/observer/observer';
-import type { Commands, Report, ReportQuery, Runtime } from '../../../shared/observer/protocol';
+import type {
+  ClientRequest,
+  Commands,
+  Report,
+  ReportQuery,
+  Runtime,
+} from '../../../shared/observer/protocol';
 import { RingFaults } from '../../../shared/observer/ring-faults';
 import { isOnLoopback, type RingLink } from '../link';
-import type { KeyReport, ReportedView, TraceEvent } from '../types';
+import type { KeyReport, ReportedView, Step } from '../types';
 import { Channels } from './channels';
 import { dial } from './socket';
 
@@ -24,15 +30,6 @@ export interface Observed {
   view: ReportedView | null;
   key: KeyReport | null;
   runtime?: Runtime;
-}
-
-/** An event of a node, dated by the observer's clock. */
-export interface Step {
-  node: number;
-  at: number;
-  event: TraceEvent;
-  /** The name that the client of a request gave. */
-  client?: string;
 }
 
 /** Adds a question about gossip to each poll, and receives the reports. */
@@ -52,6 +49,9 @@ export interface ReportsOptions {
   isPaused?(): boolean;
   /** A node has reported, this long after it was asked. */
   onReport?(node: number, report: Report, roundTripMs: number): void;
+  /** Whether `onSteps` wants more than news. */
+  wantsExchanges?(): boolean;
+  /** Takes one node's events, oldest first. */
   onSteps(steps: Step[]): void;
   onChange(): void;
 }
@@ -141,6 +141,11 @@ export class Reports {
     return Math.max(POLL_MS, shortest, sampled);
   }
 
+  /** Every node has been polled since this time. */
+  get reportedAt(): number {
+    return performance.now() - this.intervalMs;
+  }
+
   /** Whether nothing has happened for some seconds. */
   get isQuiet(): boolean {
     return this.#isQuiet;
@@ -192,7 +197,18 @@ export class Reports {
   ): Promise<Commands[K]['out']> {
     if (type !== 'report' && type !== 'probe') this.#wake();
     const gateway = this.#gateway(node);
-    return this.#connection.call(node, type, args, { gateway, timeoutMs, clock });
+    const result = this.#connection.call(node, type, args, { gateway, timeoutMs, clock });
+    if (type === 'request') this.#follow(node, args as ClientRequest, result);
+    return result;
+  }
+
+  #follow(node: number, { tag, op, key }: ClientRequest, response: Promise<unknown>): void {
+    if (tag === undefined) return;
+    this.observer.onSent(tag, node, op === 'get' ? undefined : key, performance.now());
+    response.then(
+      () => this.observer.onAnswered(tag, performance.now()),
+      () => undefined,
+    );
   }
 
   /** Polls now. Resolves when all nodes have reported, or those that do so promptly. */
@@ -299,7 +315,7 @@ export class Reports {
     const poll: Promise<void> = this.call(
       id,
       'report',
-      { key: this.key || undefined, ...cursor, gossip: listener?.queryFor(id) },
+      { keys: this.key ? [this.key] : [], ...cursor, gossip: listener?.queryFor(id) },
       // Through a class's relay, a poll makes two round trips.
       this.#options.dialsVia ? SILENT_MS : 2 * SILENT_MS,
     )
@@ -308,7 +324,7 @@ export class Reports {
         if (this.#polls.get(id) !== poll || this.#isStopped) return;
         this.#polls.delete(id);
         if (hasNews(observed.report, report)) this.#wake();
-        if (report) this.#take(observed, report);
+        if (report) this.#take(observed, report, askedAt);
         else Object.assign(observed, { report: null, isSilent: true });
         if (report) listener?.onReport(id, report, askedAt);
         if (report) this.#options.onReport?.(id, report, performance.now() - askedAt);
@@ -341,43 +357,40 @@ export class Reports {
     if (newest && (newest.revision > 0 || !this.view)) this.view = newest;
   }
 
-  #take(observed: Observed, report: Report): void {
+  #take(observed: Observed, report: Report, askedAt: number): void {
     const now = performance.now();
-    // Without a cursor the events are old ones, recorded for another observer.
-    const isContinued = observed.report !== null;
     Object.assign(observed, { report, reportedAt: now, isSilent: false, runtime: report.runtime });
     this.faults.onReport(observed.id, report);
     // A killed worker runs, with its journal, until its page has terminated it.
     if (report.node) report.killed = null;
     if (report.killed?.isDiskLost && observed.key) observed.key = { ...observed.key, copies: [] };
-    const { node, clients } = report;
+    const { node, killed } = report;
+    if (killed) this.observer.onStopped(observed.id, killed.isDiskLost, now);
     if (!node) return;
-    observed.key = node.key;
+    observed.key = node.named[0] ?? null;
     observed.view = node.view ?? observed.view;
     for (const { id = 0, name } of node.view?.ring.nodes ?? []) this.names.set(id, name);
     if (node.view) this.#chooseView();
-    if (!isContinued) return;
-    const step = (event: TraceEvent): Step => ({
-      node: observed.id,
-      at: now - (node.now_ms - event.at_ms),
-      event,
-      client: event.detail.type === 'request' ? clients[event.detail.number] : undefined,
-    });
-    if (node.events.length > 0) this.#options.onSteps(node.events.map(step));
+    const steps = this.observer.onObservation(
+      observed.id,
+      node.observation,
+      Float64Array.from(node.events_ms, (ms) => now - (node.now_ms - ms)),
+      askedAt,
+      now,
+      this.#options.wantsExchanges?.() ?? true,
+    );
+    if (steps.length > 0) this.#options.onSteps(steps);
   }
 }
 
-/** Whether the node's state has changed, or it has recorded an event other than gossip. */
+/** Whether the node's state has changed, or it has recorded an event. */
 function hasNews(before: Report | null, report: Report | null): boolean {
   const stateOf = (one: Report | null): string =>
     JSON.stringify(one?.node ? { ...one, sent: null, node: { ...one.node, ...VOLATILE } } : one);
-  const hasEvent = report?.node?.events.some(
-    ({ exchange, detail }) => exchange !== null || detail.type === 'notice',
-  );
-  return hasEvent || stateOf(before) !== stateOf(report);
+  return Boolean(report?.node?.events_ms.length) || stateOf(before) !== stateOf(report);
 }
 
-const VOLATILE = { now_ms: 0, next_event: 0, events: [], view: null };
+const VOLATILE = { now_ms: 0, next_event: 0, observation: '', events_ms: [], view: null };
 
 const unobserved = (id: number): Observed => ({
   id,

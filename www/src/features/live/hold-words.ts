@@ -5,22 +5,20 @@ import type { LiveRing } from '../../live/ring';
 import { markNode, nodeList } from '../../state/node-marks';
 import { duration } from '../../state/text';
 
-/** By the kind of message, as `src/describe/kind.rs` numbers them. */
-const NOUNS: Partial<Record<number, string>> = {
-  0: 'write request',
-  1: 'acknowledgement',
-  2: 'refusal',
-  3: 'read request',
-  4: 'response',
-  5: 'response',
-  6: 'read repair',
-  7: 'hinted replica',
-  8: 'hinted replica',
-  9: 'acknowledgement',
-  17: 'acknowledgement',
+const NOUNS: Record<Flight['role'], string> = {
+  write: 'write request',
+  read: 'read request',
+  forward: 'message',
+  hint: 'hinted replica',
+  handoff: 'hinted replica',
+  read_repair: 'read repair',
+  acknowledgement: 'acknowledgement',
+  refusal: 'refusal',
+  response: 'response',
+  other: 'message',
 };
 
-const nounOf = ({ kind }: Flight): string => NOUNS[kind] ?? 'message';
+const nounOf = ({ role }: Flight): string => NOUNS[role];
 
 /** Returns one sentence for each kind of message in mid-air, and one for each kind that is lost. */
 function flightsText(flights: readonly Flight[], listOf: (ids: number[]) => string): string {

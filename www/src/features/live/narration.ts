@@ -9,9 +9,16 @@ import type { LiveRing } from '../../live/ring';
 import { ANN, BOB, Cart } from '../../narrator/cart';
 import { withTimeouts } from '../../narrator/detection';
 import { type LiveFacts, type LiveNode, narrateLive } from '../../narrator/narrator-live';
-import { type Action, commandsOf, type Narration, type Statement } from '../../narrator/statements';
+import {
+  type Action,
+  commandsOf,
+  type Narration,
+  type Repaired,
+  type Statement,
+} from '../../narrator/statements';
 import { CART } from '../../state/content/scenarios';
 import type { Detection } from '../../state/detection';
+import type { Mechanism } from '../../state/outlook/outlook';
 import type { Versioning } from '../../state/versions';
 import { focusOf } from '../../ui/ring/focus';
 import type { Question } from './confirmations';
@@ -113,7 +120,7 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
   const [[address, reason] = []] = reports?.refusals ?? [];
   const own = reports?.nodes.get(local?.supervisor(ownName)?.started?.id ?? -1)?.report;
   const last = ring.client.requests.find(({ client }) => client === ANN || client === BOB);
-  const [shown] = run.snap?.ops ?? [];
+  const shown = replay.requests.find(({ exchange }) => exchange === run.snap?.ops[0]?.id);
   return {
     nodes: ring.members.map((member) => nodeOf(ring, commands, member)),
     isSettled: ring.isSettled,
@@ -137,17 +144,37 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
     sending: last && isYetToBeShown(ring, last) ? last : undefined,
     isShowingRequest:
       shown !== undefined &&
-      shown.client === last?.client &&
-      (replay.isBusyWith(shown.id) || holding?.op === last),
+      shown.tag === ring.client.tagOf(last) &&
+      (replay.isBusyWith(shown.exchange) || holding?.op === last),
     disturbance: disturbanceOf(ring),
     actions: [...(ring.situation?.actions ?? [])],
-    repaired: ring.repairs.since(Math.max(replay.endedAt, topicBeganAt(ring))),
+    repaired: repairedOf(ring),
     hasCutHandoff: hasCutHandoff(ring),
     downDuringHold: holding ? [...holding.downNodes] : undefined,
     detection: ring.detection.current,
     focus: focusOf(run, ui.selection.key),
     key: ring.key === CART ? CART : ring.key && ui.selection.key,
   };
+}
+
+/** Returns the cart's repairs since the latest request or fault, as far as the picture has shown them. */
+function repairedOf(ring: LiveRing): Repaired | undefined {
+  const { reports, replay } = ring;
+  const all = reports?.observer.repairs(CART, Math.max(replay.endedAt, topicBeganAt(ring))) ?? [];
+  const nameOf = (id: number | null) => ring.members.find((member) => member.id === id)?.name;
+  const recoveries = all.flatMap(({ reason, node, source, was_empty, exchange, ...rest }) => {
+    const to = nameOf(node);
+    if (!to || replay.isBusyWith(exchange ?? '')) return [];
+    return {
+      ...rest,
+      mechanism: reason as Mechanism,
+      to,
+      from: nameOf(source),
+      wasEmpty: was_empty,
+    };
+  });
+  const emptied = recoveries.flatMap(({ to, is_refill }) => (is_refill ? to : []));
+  return recoveries.length > 0 ? { recoveries, emptied } : undefined;
 }
 
 /** A read that follows a timeout is about that write, so it still names the repairs in between. */
@@ -192,14 +219,14 @@ function leaversOf({ reports, members }: LiveRing): LiveFacts['leavers'] {
 }
 
 /** The response arrives before the nodes' reports do, and the caption must not run ahead. */
-export function isYetToBeShown({ replay }: LiveRing, op: OpView): boolean {
-  const { client = '', outcome, started_ms, latency_ms = 0 } = op;
-  const shownAt = replay.requests.find((one) => one.client === client)?.shownAt ?? 0;
+export function isYetToBeShown({ replay, client }: LiveRing, op: OpView): boolean {
+  const { outcome, started_ms, latency_ms = 0 } = op;
+  const tag = client.tagOf(op);
   // A fault may have kept the request from being reported.
   const isRecent =
     started_ms >= replay.endedAt && performance.now() < started_ms + latency_ms + REPORTED_MS;
   const isDue = outcome === 'pending' || (outcome === 'ok' && isRecent);
-  return shownAt < started_ms && (isDue || replay.awaitsClient(client));
+  return replay.requests.every((one) => one.tag !== tag) && (isDue || replay.awaits(tag));
 }
 
 /** If every data centre's window is closed at the start, no node can report that there is a ring. */

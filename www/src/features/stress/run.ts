@@ -94,7 +94,7 @@ export class Run {
     await Promise.all(nodes.map((node) => node.start()));
     await ring.connect(CONNECT_MS);
     const [first] = await ring.survey(KEY);
-    const key = first?.report?.node?.key;
+    const key = first?.report?.node?.named[0];
     if (!key || !ring.view) throw new Error('the nodes do not report');
     this.layout = { ring: ring.view.ring, key };
     return ring;

@@ -1,6 +1,6 @@
 /** Clients that keep a live ring busy, as the shoppers of Explore do. */
 
-import type { ClientRequest, ClientResponse } from '../../../shared/observer/protocol';
+import { type ClientRequest, type ClientResponse, newTag } from '../../../shared/observer/protocol';
 import type { PageWrite, RunAction } from '../../engine/types';
 import { awayOf, SHOP } from '../../state/shop/scenario';
 import { CARTS, cartKey } from '../observing/carts';
@@ -176,6 +176,7 @@ export class Shoppers {
     isChange: boolean,
   ): Promise<ClientResponse | null> {
     const began_ms = performance.now();
+    request.tag = newTag();
     const response = await send(request).catch(
       ({ message }: Error): ClientResponse => ({
         outcome: 'timeout',

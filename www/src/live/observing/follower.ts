@@ -1,11 +1,9 @@
 /** Follow one write: chooses a recorded write, and holds the step of it that is shown. */
 
-import type { Ring } from '../../engine/types';
-import { partitionOf } from './members';
+import type { KeyReport, RecordedWrite, Ring } from '../../engine/types';
+import { type Member, partitionOf } from './members';
 import type { ObservedRing } from './observed-ring';
-import { eventsOf, type RecordedRequest } from './recorder';
-import { routeOf } from './sample';
-import { isTellable, tellWrite, type WriteStep } from './write-story';
+import { tellWrite, type WriteStep } from './write-story';
 
 const SEARCH_MS = 5_000;
 const AGAIN_MS = 200;
@@ -13,8 +11,10 @@ const NONE_FOUND =
   'No write was recorded whole in the last few seconds. Try again while writes succeed.';
 
 export interface FollowedWrite {
-  write: RecordedRequest;
+  write: RecordedWrite;
   ring: Ring;
+  members: readonly Member[];
+  placement: KeyReport;
   steps: WriteStep[];
   /** The index of the step that is shown. */
   at: number;
@@ -24,15 +24,14 @@ export interface FollowedWrite {
 const CLEAR = 2;
 
 /** Ranks a write as an example; the lowest is best. It should have fewer replicas than `wanted`. */
-export function rankOf(write: RecordedRequest, wanted: number): number {
-  const { node, replicas, fallbacks } = routeOf(write);
-  const earlier = eventsOf(write.steps, 'change').flatMap(({ before }) => before);
+export function rankOf(write: RecordedWrite, wanted: number): number {
+  const { node, replicas, fallbacks } = write.route;
   // Each flaw outweighs all those after it.
   const flaws = [
-    write.outcome === 'failed',
+    write.route.is_failed,
     replicas.length >= wanted,
     !write.value,
-    earlier.some(({ hint_for }) => hint_for !== null),
+    write.has_met_hint,
     fallbacks.includes(node),
     !replicas.includes(node),
   ];
@@ -61,12 +60,14 @@ export class Follower {
     ring.ui.changed();
     try {
       const write = await this.#find(via);
-      const [members, view] = [ring.members, ring.reports?.view];
+      const { members, reports } = ring;
+      const view = reports?.view;
       const placement = await ring.placementOf(write.key);
-      if (search !== this.#search || !view) return;
+      if (search !== this.#search || !reports || !view) return;
       const hasHandoff = ring.situation?.hasHandoff ?? false;
-      const steps = tellWrite(write, { ring: view.ring, members, placement, hasHandoff });
-      this.story = { write, ring: view.ring, steps, at: 0 };
+      const setting = { ring: view.ring, members, placement };
+      const steps = tellWrite(write, { ...setting, hasHandoff, observer: reports.observer });
+      this.story = { ...setting, write, steps, at: 0 };
     } catch (error) {
       if (search === this.#search) throw error;
     } finally {
@@ -86,19 +87,19 @@ export class Follower {
     this.ring.update();
   }
 
-  async #find(via?: readonly number[]): Promise<RecordedRequest> {
+  async #find(via?: readonly number[]): Promise<RecordedWrite> {
     for (const end = performance.now() + SEARCH_MS; ; ) {
-      const { members, recorder, reports, faultAt, situation } = this.ring;
+      const { members, reports, faultAt, situation } = this.ring;
       // The story describes the ring as it is now.
       const since = Math.max(faultAt, situation?.actions.at(-1)?.from_ms ?? 0);
       const isMember = (node: number) => members.some(({ id }) => id === node);
-      const writes = recorder.requests
-        .filter((one) => one.beganAt > since && one !== this.story?.write && isTellable(one))
+      const writes = (reports?.observer.recordedWrites(reports.reportedAt) ?? [])
+        .filter(({ route }) => route.began_ms > since && route.op !== this.story?.write.route.op)
         .filter((one) => via?.includes(one.via) ?? true)
-        .filter(({ steps }) => steps.every(({ node }) => isMember(node)));
+        .filter(({ via, route, stored }) => [via, route.node, ...stored].every(isMember));
       const hasFault = members.some(({ state }) => state !== 'up') || partitionOf(members) !== null;
       const { n = 0, w = 0, quorum } = reports?.view?.ring ?? {};
-      const apt = writes.filter((one) => routeOf(one).replicas.length < n === hasFault);
+      const apt = writes.filter((one) => one.route.replicas.length < n === hasFault);
       const isLate = performance.now() > end;
       // Just after a fault, the count of saved changes may still be about to rise.
       const isFresh = performance.now() < since + SEARCH_MS;
@@ -109,7 +110,7 @@ export class Follower {
         quorum === 'sloppy' &&
         mayLackQuorum &&
         (isFresh || situation?.report.saved_changes !== 0);
-      const rank = (one: RecordedRequest) => rankOf(one, expectsSaved ? w : Infinity);
+      const rank = (one: RecordedWrite) => rankOf(one, expectsSaved ? w : Infinity);
       const best = apt.sort((one, other) => rank(other) - rank(one)).at(-1);
       const write = isLate ? (best ?? writes.at(-1)) : best && rank(best) < CLEAR && best;
       if (write) return write;

@@ -132,7 +132,7 @@ export function awaitedLeaverOf(
   members: readonly Member[],
 ): Report | undefined {
   const running = members.flatMap(({ observed }) => observed?.report?.node ?? []);
-  const { replicas = [] } = running.find((it) => it.membership === 'member')?.key ?? {};
+  const { replicas = [] } = running.find((it) => it.membership === 'member')?.named[0] ?? {};
   const remaining = members.filter(({ id }) => replicas.includes(id));
   const isRefilling = ({ observed }: Member) => observed?.report?.node?.is_refilling;
   if (remaining.length === 0 || !remaining.every(isRefilling)) return undefined;

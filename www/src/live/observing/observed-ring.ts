@@ -5,13 +5,11 @@ import type { KeyReport } from '../../engine/types';
 import type { Situation } from '../../state/shop/situation';
 import type { UiState } from '../../state/ui-state';
 import type { Member } from './members';
-import type { Recorder } from './recorder';
 
 export interface ObservedRing {
   readonly ui: UiState;
   readonly reports: Reports | null;
   readonly members: Member[];
-  readonly recorder: Recorder;
   readonly situation: Situation | null;
   readonly faultAt: number;
   member(name: string): Member | undefined;

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { initSync } from '../../../pkg/dynamo_peer.js';
 import wasm from '../../../pkg/dynamo_peer_bg.wasm?url&inline';
 import { rangesOf } from '../../engine/ranges';
-import type { ReportedCopy, Ring } from '../../engine/types';
+import type { NodeCopy, Ring } from '../../engine/types';
 import type { Member } from './members';
 import { Picture, type Sources } from './picture';
 
@@ -11,24 +11,21 @@ initSync({ module: await (await fetch(wasm)).arrayBuffer() });
 const ringOf = (owners: number[]) =>
   ({ owners, partitions: owners.length, nodes: [{ id: 10 }, { id: 20 }, { id: 30 }] }) as Ring;
 
-function copy(value: string, hint_for: number | null = null): ReportedCopy {
-  return { hint_for, omitted: 0, versions: [{ stamp: value, version: { clock: {}, value } }] };
+function copy(node: number, value: string, hint_for: number | null = null): NodeCopy {
+  return { node, hint_for, versions: [{ id: '0', clock: {}, value }] };
 }
 
-function member(id: number, state: Member['state'], copies: ReportedCopy[], more = {}): Member {
-  const key = { key: 'cart', angle: 0.1, partition: 0, replicas: [10, 20], copies };
-  const observed = { key, report: null, ...more } as Member['observed'];
-  return { id, name: `N${id}`, state, host: null, observed };
-}
+const member = (id: number, state: Member['state']) => ({ id, name: `N${id}`, state }) as Member;
 
-function snapshotOf(members: Member[], more: Partial<Sources> = {}) {
-  const idle = { requests: [], handoff: null, news: null };
-  const replay = { ...idle, copiesBefore: () => undefined, isYetToLearn: () => false };
+function snapshotOf(members: Member[], copies: NodeCopy[], more: Partial<Sources> = {}) {
+  const unreported = members.flatMap(({ id, state }) => (state === 'unknown' ? id : []));
+  const newest = copies.flatMap(({ versions }) => versions);
   const sources = {
     ring: ringOf([0, 1, 2]),
     members,
-    leavingCopies: [],
-    replay,
+    placement: { angle: 0.1, replicas: [10, 20] },
+    copies: { copies, newest, unreported, dots: {} },
+    replay: { requests: [], handoff: null, news: null },
     names: new Map(),
     key: 'cart',
     faultAt: 0,
@@ -52,11 +49,10 @@ test('neighbouring partitions of one owner form one range, also across zero', ()
 });
 
 test('a killed node keeps its last value, but a silent one is not guessed', () => {
-  const { snap, drawn } = snapshotOf([
-    member(10, 'killed', [copy('milk')]),
-    member(20, 'unknown', [copy('milk')]),
-    member(30, 'up', [copy('eggs', 10)]),
-  ]);
+  const { snap, drawn } = snapshotOf(
+    [member(10, 'killed'), member(20, 'unknown'), member(30, 'up')],
+    [copy(10, 'milk'), copy(30, 'eggs', 10), copy(40, 'a former member’s')],
+  );
   expect(drawn).toEqual([
     [0, 'replica', 'milk'],
     [2, 'hint', 'eggs'],
@@ -66,15 +62,10 @@ test('a killed node keeps its last value, but a silent one is not guessed', () =
   expect(snap.state.nodes.N30?.hints).toEqual([{ for: 'N10', key: 'cart' }]);
 });
 
-test('a node that has lost its disk is drawn empty', () => {
-  const report = { killed: { isDiskLost: true } };
-  const { snap, drawn } = snapshotOf([member(10, 'killed', [copy('milk')], { report })]);
-  expect([drawn, snap.live?.unreported]).toEqual([[], []]);
-});
-
 test('typed text reaches the snapshot only through the mask', () => {
-  const members = [member(10, 'up', [copy('milk')]), member(30, 'up', [copy('eggs', 10)])];
-  const { snap } = snapshotOf(members, { mask: () => '•••' });
+  const members = [member(10, 'up'), member(30, 'up')];
+  const copies = [copy(10, 'milk'), copy(30, 'eggs', 10)];
+  const { snap } = snapshotOf(members, copies, { mask: () => '•••' });
   expect(snap.key?.holders).toHaveLength(2);
   expect(JSON.stringify(snap)).not.toMatch(/milk|eggs|cart/);
 });

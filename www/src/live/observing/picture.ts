@@ -1,41 +1,38 @@
 /** Turns the nodes' reports into the snapshot and the frame from which the ring is drawn. */
 
-import { dotOf, newestVersions } from '../../../pkg/dynamo_peer.js';
+import { keyHash } from '../../../pkg/dynamo_peer.js';
 import { FrameHead, FrameLost, FrameMessage, FrameNode } from '../../../pkg/frame.js';
 import { HEADER, LAYOUT, STRIDE } from '../../engine/frame';
 import type { News } from '../../engine/news';
-import type { Snapshot } from '../../engine/protocol';
+import type { Handoff, Snapshot } from '../../engine/protocol';
 import { rangesOf } from '../../engine/ranges';
 import type {
   Holder,
+  KeyCopies,
+  KeyReport,
   KeyView,
-  LogEvent,
   OpView,
-  ReportedCopy,
+  RequestFate,
   Ring,
-  Value,
   Version,
-  WorldState,
 } from '../../engine/types';
 import { UNNAMED_CLIENT } from '../../narrator/sentences';
-import { nameOf } from '../../state/versions';
 import { isCartKey } from './carts';
 import { HOSTS, type Member, partitionOf } from './members';
 import { FLIGHT_MS, type Flight, type Replay, type ShownRequest } from './replay';
-import { withoutHiddenTombstones } from './stored';
 
 export interface Sources {
   /** The newest view that a node has reported. */
   ring: Ring;
   members: readonly Member[];
-  /** The ids of the killed members that may have stored a write of the key after their last report. */
-  outdated?: readonly number[];
-  /** What the nodes that are leaving store of the key. They are not drawn. */
-  leavingCopies: readonly ReportedCopy[];
-  replay: Pick<Replay, 'requests' | 'handoff' | 'news' | 'copiesBefore'>;
+  key: string;
+  /** Where the newest view places the key, once a node has reported that. */
+  placement: KeyReport | undefined;
+  copies: KeyCopies;
+  fateOf(exchange: string): RequestFate;
+  replay: Pick<Replay, 'requests' | 'handoff' | 'news'>;
   /** The name of every node that has been a member, by its id. */
   names: ReadonlyMap<number, string>;
-  key: string;
   /** The number of each member's colour. */
   tints: number[];
   zones: string[];
@@ -56,21 +53,17 @@ const LOST_AT = 0.8;
 
 export class Picture {
   readonly #sources: Sources;
-  /** One object for each version, because nodes may name the actors in its clock differently. */
-  readonly #versions = new Map<string, Version>();
 
   constructor(sources: Sources) {
     this.#sources = sources;
   }
 
   snapshot(): Snapshot {
-    const { members, replay, key, faultAt, mask, isShop } = this.#sources;
+    const { members, replay, key, copies, faultAt, mask, isShop, tints, zones } = this.#sources;
     const ring = this.#ring();
-    const copies = members.map((member) => this.#copies(member));
-    const view = this.#keyView(ring, copies);
-    const ops = replay.requests.filter(isDrawn).map((request) => this.#op(request));
+    const view = this.#keyView(ring);
     const news = this.#news();
-    const shownAt = [replay.requests[0], replay.handoff].map((one) => one?.shownAt ?? 0);
+    const [requestAt, handoffAt] = [replay.requests[0]?.shownAt ?? 0, replay.handoff?.shownAt ?? 0];
     const list = view?.walk.map(({ node }) => node) ?? [];
     const spot = view && {
       angle: view.angle,
@@ -79,44 +72,26 @@ export class Picture {
       first: list[0] ?? -1,
     };
     return {
-      revision: 0,
       ring,
-      ops,
       news,
       key: view,
-      node: null,
-      marksTo: 0,
-      beliefs: [],
-      recent: [],
-      loads: [],
-      failed: [],
+      ops: replay.requests.filter(isDrawn).map((request) => this.#op(request)),
       // The picture's time stands still between activities, so that the last one stays in view.
-      now: Math.max(faultAt, news?.updated_ms ?? 0, ...shownAt),
-      state: this.#state(view),
-      marks: this.#handoff(),
-      actions: [],
-      // The picture uses only the time of the latest change.
-      faults: faultAt
-        ? [{ kind: 'kill', nodes: [], others: [], from_ms: faultAt, is_own: true }]
-        : [],
+      now: Math.max(faultAt, news?.updated_ms ?? 0, requestAt, handoffAt),
+      state: { nodes: this.#nodes(view) },
       spots: spot ? { [mask(key)]: spot } : {},
       live: {
+        tints,
+        zones,
+        faultAt,
         places: members.map(({ host }) => (host && !isShop ? HOSTS[host].word : '')),
-        unreported: members.flatMap((_, node) => (copies[node] ? [] : node)),
-        dots: this.#dots(),
-        tints: this.#sources.tints,
-        zones: this.#sources.zones,
+        unreported: this.#indices(copies.unreported),
+        dots: copies.dots,
+        handoff: this.#handoff(),
+        // The first minute ends with a handoff that follows a fault, and begins again after it.
+        isHandedOff: faultAt > 0 && handoffAt > Math.max(faultAt, requestAt),
       },
     };
-  }
-
-  /** The key's newest versions as last reported. The snapshot waits for the slowed-down messages. */
-  reportedVersions(): Version[] | undefined {
-    const { members, key } = this.#sources;
-    const copies = members.map(({ observed }) =>
-      observed?.key?.key === key ? observed.key.copies : [],
-    );
-    return this.#keyView(this.#ring(), copies)?.alive;
   }
 
   /** Returns the frame in the layout of the engine's own; see `FrameView`. */
@@ -174,6 +149,10 @@ export class Picture {
     return this.#sources.members.findIndex((member) => member.id === id);
   }
 
+  #indices(ids: readonly number[]): number[] {
+    return ids.map((id) => this.#index(id)).filter((index) => index >= 0);
+  }
+
   #name(id: number): string {
     return this.#sources.names.get(id) ?? 'another node';
   }
@@ -181,8 +160,7 @@ export class Picture {
   #ring(): Ring {
     const { ring, members, isShop } = this.#sources;
     const ranges = rangesOf(ring);
-    const indices = (ids: number[]) => ids.map((id) => this.#index(id)).filter((at) => at >= 0);
-    const [from = [], to = []] = partitionOf(members)?.sides.map(indices) ?? [];
+    const [from = [], to = []] = partitionOf(members)?.sides.map((ids) => this.#indices(ids)) ?? [];
     return {
       ...ring,
       nodes: members.map(({ name, id, zone }, index) => ({
@@ -201,22 +179,8 @@ export class Picture {
     };
   }
 
-  /** Returns what to draw of a node's copies of the key, or nothing if it has not reported them. */
-  #copies({ id, state, observed }: Member): ReportedCopy[] | undefined {
-    const { replay, key, outdated } = this.#sources;
-    if (observed?.report?.killed?.isDiskLost) return [];
-    if (outdated?.includes(id)) return undefined;
-    if (state === 'unknown' || observed?.key?.key !== key) return undefined;
-    return replay.copiesBefore(id, key) ?? observed.key.copies;
-  }
-
-  #keyView(ring: Ring, copies: (ReportedCopy[] | undefined)[]): KeyView | null {
-    const { members, leavingCopies, key, mask } = this.#sources;
-    const reporters = members.flatMap(({ observed }) =>
-      observed?.key?.key === key ? observed : [],
-    );
-    const newest = reporters.sort((a, b) => (b.view?.revision ?? 0) - (a.view?.revision ?? 0));
-    const placement = newest[0]?.key;
+  #keyView(ring: Ring): KeyView | null {
+    const { placement, copies, key, mask } = this.#sources;
     if (!placement) return null;
     const { angle } = placement;
     const partition = Math.max(0, ring.ends?.findIndex((end) => end >= angle) ?? 0);
@@ -226,91 +190,67 @@ export class Picture {
       const range = clockwise.find((at) => ring.owners[at] === node) ?? partition;
       return node < 0 ? [] : { node, place: i + 1, partition: range };
     });
-    const holders = copies.flatMap((held = [], node) =>
-      held.map((copy): Holder => {
-        const hint = copy.hint_for !== null && { hint_for: this.#index(copy.hint_for) };
-        const versions = this.#siblings(copy);
-        return { node, kind: hint ? 'hint' : 'replica', ...hint, state: 'up', versions };
-      }),
+    const holders = copies.copies.flatMap(({ node: id, hint_for, versions }): Holder[] => {
+      const hint = hint_for !== null && { hint_for: this.#index(hint_for) };
+      const holder = { ...hint, versions: this.#masked(versions) };
+      const kind = hint ? 'hint' : 'replica';
+      return this.#indices([id]).map((node) => ({
+        ...holder,
+        node,
+        kind,
+        state: this.#stateOf(node),
+      }));
+    });
+    const alive = this.#masked(copies.newest);
+    const position = keyHash(key);
+    return { key: mask(key), position, angle, partition, walk, alive, holders, superseded: [] };
+  }
+
+  #masked(versions: readonly Version[]): Version[] {
+    return versions.map((it) =>
+      typeof it.value === 'string' ? { ...it, value: this.#sources.mask(it.value) } : it,
     );
-    for (const copy of leavingCopies) this.#siblings(copy);
-    const all = [...copies.flatMap((held) => held ?? []), ...leavingCopies];
-    const stamps = [...new Set(all.flatMap(({ versions }) => versions.map(({ stamp }) => stamp)))];
-    // A hidden tombstone still supersedes older copies, so it is dropped only afterwards.
-    const latest = newestVersions(stamps).flatMap((stamp) => this.#versions.get(stamp) ?? []);
-    const alive = [
-      ...withoutHiddenTombstones(latest),
-      ...placeholders(Math.max(0, ...all.map(({ omitted }) => omitted))),
-    ];
-    return { key: mask(key), position: '', angle, partition, walk, alive, holders, superseded: [] };
-  }
-
-  #siblings({ versions, omitted }: ReportedCopy): Version[] {
-    const reported = versions.map(({ stamp, version }) => {
-      const value = version.value === undefined ? {} : { value: this.#masked(version.value) };
-      const known = this.#versions.get(stamp) ?? { ...version, ...value };
-      this.#versions.set(stamp, known);
-      return known;
-    });
-    return [...withoutHiddenTombstones(reported), ...placeholders(omitted)];
-  }
-
-  /** A clock names a node's later actors `A~2` and so on. The dot's counter tells them apart. */
-  #dots(): Record<string, string> {
-    const dots = [...this.#versions].flatMap(([stamp, version]) => {
-      const [node = -1, counter] = dotOf(stamp);
-      const entry = Object.entries(version.clock).findLast(
-        ([actor, highest]) => highest === counter && actor.split('~')[0] === this.#name(node),
-      );
-      return entry ? [[nameOf(version), entry.join(':')]] : [];
-    });
-    return Object.fromEntries(dots);
-  }
-
-  #masked(value: Value): Value {
-    return typeof value === 'string' ? this.#sources.mask(value) : value;
   }
 
   #op(request: ShownRequest): OpView {
-    const { exchange, client, op, key, value, need, outcome, shownAt, found } = request;
+    const { exchange, client, op, key, value, need, outcome, shownAt } = request;
+    const { mask, hasShoppers, fateOf } = this.#sources;
+    const { made, is_stale } = fateOf(exchange);
     const latency_ms = request.isHeld ? undefined : request.latencyMs;
-    const written = value === null ? null : this.#masked(value);
     const answers = request.acknowledgements.map(({ node, standsInFor }) => ({
       node: this.#name(node),
       at_ms: shownAt,
       ...(standsInFor !== null && { stands_in_for: this.#name(standsInFor) }),
     }));
-    const text = written === null ? undefined : typeof written === 'string' ? written : '(binary)';
-    // The nodes do not report the clock of a write.
-    const stored = text !== undefined && outcome === 'ok' ? [{ clock: {}, value: text }] : [];
-    const unnamed = this.#sources.hasShoppers && isCartKey(key) ? 'A shopper' : UNNAMED_CLIENT;
+    const unnamed = hasShoppers && isCartKey(key) ? 'A shopper' : UNNAMED_CLIENT;
     return {
       id: exchange,
       kind: op,
-      key: this.#sources.mask(key),
+      key: mask(key),
       need,
       outcome,
       answers,
-      client: client === undefined ? unnamed : this.#sources.mask(client),
+      client: client === undefined ? unnamed : mask(client),
       via: this.#name(request.via),
       coordinator: need > 0 ? this.#name(request.via) : undefined,
-      value: text,
+      value: value === null ? undefined : typeof value === 'string' ? mask(value) : '(binary)',
       // It ends when it was shown, which is later than the activities that were shown before it.
       started_ms: shownAt - (latency_ms ?? 0),
       latency_ms,
       error: request.error ?? undefined,
       got: answers.length,
-      versions: found ? this.#siblings(found) : stored,
+      versions: this.#masked(request.versions),
+      made: made ?? undefined,
+      stale: (is_stale && outcome === 'ok') || undefined,
     };
   }
 
-  #handoff(): LogEvent[] {
-    const { handoff } = this.#sources.replay;
-    if (!handoff) return [];
-    const [node, peer] = [this.#index(handoff.from), this.#index(handoff.to)];
-    const event = { id: 0, at_ms: handoff.shownAt, cause: null, notable: true, text: '' };
-    const key = this.#sources.mask(handoff.key);
-    return node < 0 || peer < 0 ? [] : [{ ...event, kind: 'hint-delivered', node, peer, key }];
+  #handoff(): Handoff | undefined {
+    const { replay, mask } = this.#sources;
+    if (!replay.handoff) return undefined;
+    const { from, to, key, shownAt } = replay.handoff;
+    const [node, peer] = this.#indices([from, to]);
+    return peer === undefined ? undefined : { node, peer, key: mask(key), at_ms: shownAt };
   }
 
   #news(): News | null {
@@ -339,40 +279,25 @@ export class Picture {
   }
 
   /** A node that does not report is left out. Only the selected key's hints are known. */
-  #state(view: KeyView | null): WorldState {
-    const { members, replay, faultAt } = this.#sources;
-    const nodes: WorldState['nodes'] = {};
-    for (const [node, { name, state }] of members.entries()) {
+  #nodes(view: KeyView | null): Snapshot['state']['nodes'] {
+    const { members } = this.#sources;
+    const nodes = members.flatMap(({ name, state }, node) => {
       const hints = (view?.holders ?? []).flatMap((holder) => {
         const owner = members[holder.hint_for ?? -1];
         return holder.node === node && owner ? { for: owner.name, key: view?.key ?? '' } : [];
       });
-      if (state === 'unknown') continue;
-      nodes[name] = { state: state === 'up' ? 'up' : 'crashed', keys: {}, hints, partitions: 0 };
-    }
-    // The first minute ends with a handoff that follows a fault, and begins again after it.
-    const since = Math.max(faultAt, replay.requests[0]?.shownAt ?? 0);
-    const isEnd = faultAt > 0 && (replay.handoff?.shownAt ?? 0) > since;
-    const counters = { hints_delivered: Number(isEnd) };
-    return {
-      digest: '',
-      now_ms: 0,
-      events: 0,
-      ops: {},
-      nodes,
-      counters,
-      invariants: [],
-      expects: [],
-    };
+      return state === 'unknown' ? [] : [[name, { state: this.#stateOf(node), hints }]];
+    });
+    return Object.fromEntries(nodes);
+  }
+
+  #stateOf(node: number): Holder['state'] {
+    return this.#sources.members[node]?.state === 'killed' ? 'crashed' : 'up';
   }
 }
 
 const isDrawn = ({ outcome, shownAt, isHeld }: ShownRequest): boolean =>
   outcome !== 'pending' || isHeld || performance.now() - shownAt < PENDING_MS;
-
-/** Stands for siblings that a report only counts. */
-const placeholders = (count: number): Version[] =>
-  Array.from({ length: count }, (_, i) => ({ clock: { omitted: i }, value: '' }));
 
 function nodeRow({ state, presumed, observed }: Member): Record<number, number> {
   return {

@@ -1,38 +1,36 @@
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
-import type { Step } from '../../engine/peer/reports';
-import type { TraceEvent } from '../../engine/types';
+import type { Step } from '../../engine/types';
 import { FLIGHT_MS, Replay, type ReplayOptions } from './replay';
 
-type Detail = TraceEvent['detail'];
+type Detail = Step['detail'];
 
 const [A, B, C] = [1, 2, 3];
 const SETTLE_MS = 300;
-const MILK = [{ hint_for: null, omitted: 0, versions: [] }];
 
 const message = (peer: number, key = 'cart') => ({ peer, kind: 1, key, hint_for: null });
 const send = (to: number): Detail => ({ type: 'send', message: message(to) });
 const receive = (from: number): Detail => ({ type: 'receive', message: message(from) });
-const request = (key = 'cart'): Detail => ({
+const request = (key = 'cart', client: string | null = null): Detail => ({
   type: 'request',
-  number: 1,
+  client,
+  tag: null,
   op: 'put',
   key,
   value: '',
 });
-const CHANGE: Detail = { type: 'change', key: 'cart', before: [], after: MILK };
+const CHANGE: Detail = { type: 'change', key: 'cart', hint_for: null, reason: 'write' };
 const RESPONSE: Detail = {
   type: 'response',
   outcome: 'ok',
   latency_ms: 3,
   error: null,
-  found: null,
+  versions: [],
 };
 
 let lastEvent = 0;
 function steps(node: number, details: Detail[], { exchange = 'request 1', ...more } = {}): Step[] {
   return details.map((detail) => {
-    const event = { id: ++lastEvent, at_ms: 0, exchange, detail };
-    return { node, at: performance.now(), event, ...more };
+    return { id: ++lastEvent, node, at: performance.now(), exchange, detail, ...more };
   });
 }
 
@@ -106,13 +104,13 @@ test('no node acts on a message before it arrives, whichever node reports first'
   // B's clock is behind, so its events seem to be the earliest.
   replay.add(steps(B, [receive(A), CHANGE, send(A)], { at: -50 } as object));
   replay.add(steps(A, [request(), CHANGE, send(B), receive(B), RESPONSE]));
-  const shown = () => [inFlight(), replay.copiesBefore(B, 'cart'), replay.requests[0]?.outcome];
+  const shown = () => [inFlight(), replay.firstUnshown(B, 'cart') > 0, replay.requests[0]?.outcome];
   await vi.advanceTimersByTimeAsync(SETTLE_MS);
-  expect(shown()).toEqual([['1>2'], [], 'pending']);
+  expect(shown()).toEqual([['1>2'], true, 'pending']);
   await vi.advanceTimersByTimeAsync(FLIGHT_MS);
-  expect(shown()).toEqual([['2>1'], undefined, 'pending']);
+  expect(shown()).toEqual([['2>1'], false, 'pending']);
   await vi.advanceTimersByTimeAsync(FLIGHT_MS);
-  expect(shown()).toEqual([[], undefined, 'ok']);
+  expect(shown()).toEqual([[], false, 'ok']);
   expect(replay.requests[0]?.latencyMs).toBe(3);
 });
 
@@ -131,8 +129,8 @@ test('a message is drawn as lost only if it could not arrive and did not', async
 test('under load it shows a sample, which includes the requests of named clients', async () => {
   const { replay } = replayOf();
   for (let i = 0; i < 500; i++) {
-    const client = i === 250 ? { client: 'Ann' } : {};
-    replay.add(steps(A, [request(`key ${i}`), RESPONSE], { exchange: `request ${i}`, ...client }));
+    const client = i === 250 ? 'Ann' : null;
+    replay.add(steps(A, [request(`key ${i}`, client), RESPONSE], { exchange: `request ${i}` }));
   }
   await vi.runAllTimersAsync();
   expect(replay.requests).toHaveLength(4);
@@ -142,11 +140,7 @@ test('under load it shows a sample, which includes the requests of named clients
 test('the changes of an exchange that is not shown appear without it', async () => {
   const { replay, inFlight } = replayOf({ wantsKey: () => false });
   replay.add(steps(A, [request(), send(B), CHANGE]));
-  expect(replay.copiesBefore(A, 'cart')).toEqual([]);
+  expect(replay.firstUnshown(A, 'cart')).toBeGreaterThan(0);
   await vi.advanceTimersByTimeAsync(SETTLE_MS);
-  expect([inFlight(), replay.requests, replay.copiesBefore(A, 'cart')]).toEqual([
-    [],
-    [],
-    undefined,
-  ]);
+  expect([inFlight(), replay.requests, replay.firstUnshown(A, 'cart')]).toEqual([[], [], 0]);
 });

@@ -5,22 +5,21 @@
 
 import { StoppableClock } from '../../../shared/host/clock';
 import type { Informed, News } from '../../engine/news';
-import type { Step } from '../../engine/peer/reports';
 import type {
   OpKind,
   OpView,
   Outcome,
-  ReportedCopy,
+  Step,
   TracedMessage,
   Value,
+  Version,
 } from '../../engine/types';
 
 /** A message on its way across the picture. Nodes are given by their ids. */
-export interface Flight {
+export interface Flight extends Pick<TracedMessage, 'kind' | 'role'> {
   id: number;
   from: number;
   to: number;
-  kind: number;
   hintFor: number | null;
   isLost: boolean;
   sentAt: number;
@@ -31,6 +30,7 @@ export interface Flight {
 /** A request, as far as it has been shown. */
 export interface ShownRequest {
   exchange: string;
+  tag: number | null;
   client?: string;
   op: OpKind;
   key: string;
@@ -44,7 +44,8 @@ export interface ShownRequest {
   /** As the node measured it. */
   latencyMs: number;
   error: string | null;
-  found: ReportedCopy | null;
+  /** What a get has found, or a put has made. */
+  versions: Version[];
   shownAt: number;
 }
 
@@ -92,20 +93,13 @@ const SAMPLING_MS = 2_000;
 const STEPS_MAX = 256;
 const REQUESTS_MAX = 20;
 
-const NEWS: Partial<Record<string, News['kind']>> = {
-  joined: 'join',
-  left: 'leave',
-  suspect: 'failure',
-  trust: 'recovery',
-};
-
 const UNANSWERED = {
   need: 0,
   acknowledgements: [],
   outcome: 'pending',
   latencyMs: 0,
   error: null,
-  found: null,
+  versions: [],
 } satisfies Partial<ShownRequest>;
 
 const link = (from: number, to: number): string => `${from}>${to}`;
@@ -178,9 +172,10 @@ export class Replay {
     return this.#queue.has(exchange);
   }
 
-  /** Whether a request of this client has been reported, and waits for its turn. */
-  awaitsClient(client: string): boolean {
-    return [...this.#queue.values()].some(({ steps }) => steps.some((s) => s.client === client));
+  /** Whether the request with this tag has been reported, and waits for its turn. */
+  awaits(tag: number): boolean {
+    const isTagged = ({ detail }: Step): boolean => detail.type === 'request' && detail.tag === tag;
+    return [...this.#queue.values()].some(({ steps }) => steps.some(isTagged));
   }
 
   /** Returns the flights that have not ended. */
@@ -189,24 +184,20 @@ export class Replay {
     return this.#flights;
   }
 
-  /** Returns what a node stored before its first change of the key that has not been shown. */
-  copiesBefore(node: number, key: string): ReportedCopy[] | undefined {
-    let first: { id: number; before: ReportedCopy[] } | undefined;
-    for (const { steps } of this.#queue.values()) {
-      for (const { event } of steps.filter((step) => step.node === node)) {
-        const { id, detail } = event;
-        if (detail.type !== 'change' || detail.key !== key) continue;
-        if (!first || id < first.id) first = { id, before: detail.before };
-      }
-    }
-    return first?.before;
+  /** Returns the id of a node's first change of the key that has not been shown, or else 0. */
+  firstUnshown(node: number, key: string): number {
+    const ids = [...this.#queue.values()].flatMap(({ steps }) =>
+      steps.flatMap(({ id, node: own, detail }) =>
+        own === node && detail.type === 'change' && detail.key === key ? id : [],
+      ),
+    );
+    return ids.length > 0 ? Math.min(...ids) : 0;
   }
 
   /** Takes one node's events, oldest first. */
   add(steps: readonly Step[]): void {
     for (const step of steps) {
-      const { exchange } = step.event;
-      if (exchange) this.#enqueue(exchange, step);
+      if (step.exchange) this.#enqueue(step.exchange, step);
       else this.#addNews(step);
     }
     this.#skipBacklog();
@@ -235,7 +226,7 @@ export class Replay {
   /** Shows the events of a held ring at once. Its messages are drawn as they are released. */
   showHeld(steps: readonly Step[], key: string): void {
     for (const step of steps) {
-      this.#apply({ id: step.event.exchange ?? '', key }, step, performance.now());
+      this.#apply({ id: step.exchange ?? '', key }, step, performance.now());
       if (isRequest(step) && this.requests[0]) this.requests[0].isHeld = true;
     }
   }
@@ -252,14 +243,12 @@ export class Replay {
    * Call it after `end`, with the page's successful request to a node that is now down. The node may
    * have responded to it after its last report, so that no event will ever show the response.
    */
-  takeResponse(op: OpView, via: number): void {
-    const { id, client, kind, key, value = null, started_ms, latency_ms = 0 } = op;
-    const shown = this.requests.find((one) => one.client === client && one.shownAt >= started_ms);
+  takeResponse(op: OpView, tag: number, via: number): void {
+    const { id, client, kind, key, value = null, started_ms, latency_ms = 0, versions } = op;
+    const shown = this.requests.find((one) => one.tag === tag);
     if (shown && shown.outcome !== 'pending') return;
     this.requests = this.requests.filter((one) => one !== shown);
-    // The page's own response does not have the versions of a read in the form of a report.
-    if (kind === 'get') return;
-    const begun = { exchange: id, client, op: kind, key, via, value };
+    const begun = { exchange: id, tag, client, op: kind, key, via, value, versions };
     const shownAt = Math.max(this.#beforeEnd, started_ms);
     this.interrupted = { ...UNANSWERED, ...begun, outcome: 'ok', latencyMs: latency_ms, shownAt };
     this.#remember(this.interrupted);
@@ -278,22 +267,21 @@ export class Replay {
       reportedAt: performance.now(),
       key: this.requests.find((request) => request.exchange === id)?.key,
     };
-    const { detail } = step.event;
+    const { detail } = step;
     const { key } = 'message' in detail ? detail.message : 'key' in detail ? detail : { key: null };
     // A key that is not text cannot be selected, so its exchanges have none.
     if (typeof key === 'string') exchange.key ??= key;
     exchange.hasChange ||= detail.type === 'change';
-    exchange.isNamed ||= step.client !== undefined;
+    exchange.isNamed ||= detail.type === 'request' && detail.client !== null;
     if (exchange.steps.length < STEPS_MAX) exchange.steps.push(step);
     this.#queue.set(id, exchange);
   }
 
   /** News is only counted here. The picture of gossip shows who told whom. */
-  #addNews({ node, event: { detail } }: Step): void {
-    if (detail.type !== 'notice') return;
-    const [kind, { about, by }] = [NEWS[detail.kind], detail];
-    if (!kind || about === null || about === node || !this.#options.wantsNews(kind, about, node))
-      return;
+  #addNews({ node, detail }: Step): void {
+    if (detail.type !== 'news') return;
+    const { kind, about, by } = detail;
+    if (about === node || !this.#options.wantsNews(kind, about, node)) return;
     const isSame = this.news?.kind === kind && this.news.about === about;
     const evidence = new Map(isSame ? this.news?.evidence : []);
     if (kind === 'failure') evidence.set(node, by);
@@ -357,8 +345,8 @@ export class Replay {
     const beginning = ({ steps }: Exchange) => steps.reduce((a, b) => (b.at < a.at ? b : a));
     const all = [...this.#queue.values()].sort((a, b) => beginning(a).at - beginning(b).at);
     const precedes = (one: Exchange, other: Exchange) => {
-      const { node, event } = other.steps.find(isRequest) ?? beginning(other);
-      return one.steps.some((step) => step.node === node && step.event.id < event.id);
+      const { node, id } = other.steps.find(isRequest) ?? beginning(other);
+      return one.steps.some((step) => step.node === node && step.id < id);
     };
     return all.find((one) => !all.some((other) => other !== one && precedes(other, one))) ?? all[0];
   }
@@ -434,8 +422,7 @@ export class Replay {
     /** Each node's first step that has to wait. */
     const blocked = new Map<number, TracedMessage>();
     exchange.steps = all.filter((step) => {
-      const { node } = step;
-      const { detail } = step.event;
+      const { node, detail } = step;
       if (blocked.has(node)) return true;
       if (detail.type === 'receive') {
         const at = arrived.indexOf(link(detail.message.peer, node));
@@ -458,31 +445,36 @@ export class Replay {
 
   #flight(from: number, to: number, message: TracedMessage, steps: readonly Step[]): Flight {
     const hasArrived = steps.some(
-      ({ node, event: { detail } }) =>
+      ({ node, detail }) =>
         detail.type === 'receive' &&
         [link(from, to), link(to, from)].includes(link(detail.message.peer, node)),
     );
     const isLost = !hasArrived && this.#options.isBlocked(from, to);
-    const { kind, hint_for: hintFor } = message;
-    return { id: this.#nextFlight++, from, to, kind, hintFor, isLost, sentAt: performance.now() };
+    const { kind, role, hint_for: hintFor } = message;
+    const sentAt = performance.now();
+    return { id: this.#nextFlight++, from, to, kind, role, hintFor, isLost, sentAt };
   }
 
   #apply(exchange: Pick<Exchange, 'id' | 'key'>, step: Step, shownAt: number): void {
-    const { node, client } = step;
-    const { detail } = step.event;
+    const { node, detail } = step;
     if (detail.type === 'request') {
       this.#remember({
         ...UNANSWERED,
         exchange: exchange.id,
-        client,
+        tag: detail.tag,
+        client: detail.client ?? undefined,
         op: detail.op,
         key: exchange.key ?? '',
         via: node,
         value: detail.value,
         shownAt,
       });
-    } else if (detail.type === 'notice' && detail.kind === 'hint-delivered') {
-      this.handoff = { from: node, to: detail.about ?? node, key: exchange.key ?? '', shownAt };
+    } else if (
+      detail.type === 'change' &&
+      detail.reason === 'handoff' &&
+      detail.hint_for !== null
+    ) {
+      this.handoff = { from: node, to: detail.hint_for, key: exchange.key ?? '', shownAt };
     }
     const request = this.requests.find((one) => one.exchange === exchange.id);
     if (!request) return;
@@ -492,11 +484,11 @@ export class Replay {
       const acknowledgement = { node: detail.node, standsInFor: detail.stands_in_for };
       request.acknowledgements = [...request.acknowledgements, acknowledgement];
     } else if (detail.type === 'response') {
-      const { outcome, latency_ms: latencyMs, error, found } = detail;
-      Object.assign(request, { outcome, latencyMs, error, found });
+      const { outcome, latency_ms: latencyMs, error, versions } = detail;
+      Object.assign(request, { outcome, latencyMs, error, versions });
     }
   }
 }
 
-const isRequest = ({ event }: Step): boolean => event.detail.type === 'request';
+const isRequest = ({ detail }: Step): boolean => detail.type === 'request';
 const hasRequest = ({ steps }: Exchange): boolean => steps.some(isRequest);

@@ -1,48 +1,32 @@
 /** Chooses the few recorded requests that the shop's ring draws, at the pace of Explore's sample. */
 
-import type { SampledRequest } from '../../engine/types';
+import type { RequestOutcome, Route, SampledRequest } from '../../engine/types';
 import type { Member } from './members';
-import { eventsOf, KIND, type RecordedRequest } from './recorder';
 
 /** The least time between two drawn requests of each kind. Each stays for 1.5 times as long. */
 const SPACING_MS = { routine: 400, hinted: 1_100, notable: 900 };
+const VERDICTS_MAX = 1_000;
 
 type Kind = keyof typeof SPACING_MS;
-/** Nodes are given by their ids. */
-type Route = Omit<SampledRequest, 'age'>;
-
-/** Returns whom a request's coordinator has asked, and who has responded. */
-export function routeOf({ id, op, via, outcome, steps }: RecordedRequest): Route {
-  const node = eventsOf(steps, 'quorum')[0]?.reporter ?? via;
-  const own = steps.filter((step) => step.node === node);
-  const responses = eventsOf(own, 'acknowledgement');
-  const replicas = responses.flatMap((it) => (it.stands_in_for === null ? it.node : []));
-  const fallbacks = responses.flatMap((it) => (it.stands_in_for === null ? [] : it.node));
-  const asked = eventsOf(own, 'send').flatMap(({ message: { kind, peer, hint_for } }) =>
-    Object.values(KIND).includes(kind) ? (hint_for ?? peer) : [],
-  );
-  const replaced = responses.flatMap(({ stands_in_for }) => stands_in_for ?? []);
-  const missed = new Set([...replaced, ...(outcome === 'failed' ? asked : [])]);
-  const unreached = [...missed].filter((replica) => !replicas.includes(replica));
-  return { id, is_read: op === 'get', outcome, node, replicas, fallbacks, unreached };
-}
-
-function kindOf({ outcome, is_read, fallbacks }: Route): Kind {
-  if (outcome !== 'current') return 'notable';
-  return !is_read && fallbacks.length > 0 ? 'hinted' : 'routine';
-}
 
 export class Sample {
-  #drawn: { route: Route; kind: Kind; beganAt: number; shownAt: number }[] = [];
+  #drawn: { route: Route; outcome: RequestOutcome; kind: Kind; shownAt: number }[] = [];
+  /** By tag. The nodes report only a sample of the writes, so the shoppers' ledger judges the reads. */
+  readonly #verdicts = new Map<Route['tag'] | undefined, RequestOutcome>();
 
-  add(requests: readonly RecordedRequest[]): void {
+  onVerdict(tag: number | undefined, outcome: RequestOutcome): void {
+    const [oldest] = this.#verdicts.set(tag, outcome).keys();
+    if (this.#verdicts.size > VERDICTS_MAX) this.#verdicts.delete(oldest);
+  }
+
+  add(routes: readonly Route[]): void {
     const now = performance.now();
-    for (const request of requests) {
-      const route = routeOf(request);
-      const kind = kindOf(route);
-      if (this.#drawn.some((it) => it.kind === kind && now < it.shownAt + SPACING_MS[kind]))
-        continue;
-      this.#drawn.push({ route, kind, beganAt: request.beganAt, shownAt: now });
+    for (const route of routes) {
+      const outcome = route.is_failed ? 'failed' : (this.#verdicts.get(route.tag) ?? 'current');
+      const isHinted = !route.is_read && route.fallbacks.length > 0;
+      const kind = outcome !== 'current' ? 'notable' : isHinted ? 'hinted' : 'routine';
+      if (!this.#drawn.some((it) => it.kind === kind && now < it.shownAt + SPACING_MS[kind]))
+        this.#drawn.push({ route, outcome, kind, shownAt: now });
     }
   }
 
@@ -53,11 +37,13 @@ export class Sample {
     const indices = (ids: readonly number[]) =>
       members.flatMap(({ id }, index) => (ids.includes(id) ? index : []));
     this.#drawn = this.#drawn.filter(
-      (it) => ageOf(it.kind, it.shownAt) < 1 && it.beganAt > faultAt,
+      (it) => ageOf(it.kind, it.shownAt) < 1 && it.route.began_ms > faultAt,
     );
-    return this.#drawn.flatMap(({ route, kind, shownAt }) =>
+    return this.#drawn.flatMap(({ route, outcome, kind, shownAt }) =>
       indices([route.node]).map((node) => ({
-        ...route,
+        id: String(route.op),
+        is_read: route.is_read,
+        outcome,
         node,
         age: ageOf(kind, shownAt),
         replicas: indices(route.replicas),

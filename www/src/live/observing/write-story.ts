@@ -1,15 +1,15 @@
 /** Tells a recorded write step by step, in the order in which its coordinator saw it. */
 
+import type { RingObserver } from '../../../pkg/dynamo_peer.js';
 import { separates } from '../../../shared/links/partition';
 import { listed, plural } from '../../../shared/prose.ts';
-import type { KeyReport, ReportedCopy, Ring, TracedMessage } from '../../engine/types';
+import type { KeyCopies, KeyReport, RecordedWrite, Ring } from '../../engine/types';
 import { markNode } from '../../state/node-marks';
 import { strictVerdict } from '../../state/strict-verdict';
-import { duration, shortened, valueText } from '../../state/text';
+import { duration, shortened } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
 import { contents } from './examples';
 import { type Member, partitionOf } from './members';
-import { eventsOf, KIND, type RecordedRequest } from './recorder';
 import { reachableReplicas } from './saved-changes';
 import { transportTo } from './transports';
 
@@ -19,36 +19,22 @@ export interface Setting {
   members: readonly Member[];
   placement: KeyReport;
   hasHandoff: boolean;
+  observer: RingObserver;
 }
 
 export interface WriteStep {
   text: string;
   spotlight: Spotlight;
-  /** The members, with what each stores of the key after this step, if that was recorded. */
-  members: Member[];
-}
-
-const isStore = ({ kind }: TracedMessage): boolean => kind === KIND.put || kind === KIND.hint;
-
-/** Nodes record only a sample, so a write can be told only if all who took part have recorded it. */
-export function isTellable({ op, via, outcome, steps }: RecordedRequest): boolean {
-  const [quorum, another] = eventsOf(steps, 'quorum');
-  if (op !== 'put' || !quorum || another) return false;
-  const forwards = eventsOf(steps, 'send').filter(({ message }) => message.kind === KIND.forward);
-  const acknowledgements = eventsOf(steps, 'acknowledgement');
-  const changed = eventsOf(steps, 'change').map(({ reporter }) => reporter);
-  return (
-    forwards.length === Number(quorum.reporter !== via) &&
-    (outcome === 'failed' || acknowledgements.length >= quorum.need) &&
-    acknowledgements.every(({ node }) => changed.includes(node))
-  );
+  /** What the members store of the key after this step. */
+  copies: KeyCopies;
 }
 
 class WriteStory {
   readonly steps: WriteStep[] = [];
   readonly #coordinator: number;
   readonly #need: number;
-  readonly #copies = new Map<number, ReportedCopy[]>();
+  /** The nodes that have stored the write so far. */
+  readonly #reached: number[] = [];
   /** The nodes whose acknowledgements have counted toward W. */
   readonly #counted: number[] = [];
   readonly #asked: number[] = [];
@@ -56,35 +42,30 @@ class WriteStory {
   readonly #sent: Spotlight['edges'] = [];
 
   constructor(
-    private readonly write: RecordedRequest,
+    private readonly write: RecordedWrite,
     private readonly setting: Setting,
   ) {
-    const [quorum] = eventsOf(write.steps, 'quorum');
-    [this.#coordinator, this.#need] = [quorum?.reporter ?? write.via, quorum?.need ?? 0];
-    for (const { reporter, before } of eventsOf(write.steps, 'change').reverse()) {
-      this.#copies.set(reporter, before);
-    }
+    this.#coordinator = write.route.node;
+    this.#need = write.need;
     this.#begin();
-    for (const { node, event } of write.steps) {
-      const { detail } = event;
-      if (node !== this.#coordinator) continue;
-      if (detail.type === 'send' && isStore(detail.message)) this.#send(detail.message);
-      if (detail.type === 'acknowledgement') this.#acknowledge(detail.node, detail.stands_in_for);
+    for (const { is_acknowledgement, node, fallback_for } of write.steps) {
+      if (is_acknowledgement) this.#acknowledge(node, fallback_for);
+      else this.#send(node, fallback_for);
     }
     this.#end();
   }
 
   #begin(): void {
-    const { key, value, via, isShoppers } = this.write;
+    const { key, value, via, is_shoppers, stored } = this.write;
     const { replicas } = this.setting.placement;
-    const what = `${contents([valueText(value ?? '')])} to ${shortened(key)}`;
+    const what = `${contents([value])} to ${shortened(key)}`;
     const whose = `Its ${plural(replicas.length, 'replica is', 'replicas are')} ${this.#names(...replicas)}.`;
-    this.#add(`A ${isShoppers ? 'shopper' : 'client'} writes ${what}. ${whose}`, replicas);
+    this.#add(`A ${is_shoppers ? 'shopper' : 'client'} writes ${what}. ${whose}`, replicas);
     const missing = replicas.filter((replica) => this.#obstacle(replica));
     const reasons = missing.map((it) => `The replica ${this.#names(it)} ${this.#obstacle(it)}.`);
     if (missing.length > 0) this.#add(reasons.join(' '), missing);
     const to = this.#coordinator;
-    if (!this.#copies.has(to) && !replicas.includes(to)) {
+    if (!stored.includes(to) && !replicas.includes(to)) {
       this.#add(`${this.#names(to)} is the coordinator. It is not a replica, and stores no copy.`, [
         to,
       ]);
@@ -94,9 +75,11 @@ class WriteStory {
     this.#add(`${text}${this.#over(via, to)}.`, [], [this.#edge(via, to, 'to-client')]);
   }
 
-  #send({ peer, hint_for }: TracedMessage): void {
+  #send(peer: number, hint_for: number | null): void {
     const from = this.#coordinator;
-    const [name, isStored] = [this.#names(peer), this.#store(peer)];
+    const name = this.#names(peer);
+    const isStored = this.write.stored.includes(peer);
+    this.#reached.push(peer);
     const role = hint_for === null ? 'replica' : 'fallback node';
     const isRetry = this.#asked.includes(hint_for ?? -1);
     const cause = isRetry ? `Without an acknowledgement for ${this.#names(hint_for ?? -1)}, ` : '';
@@ -112,7 +95,7 @@ class WriteStory {
     const [name, to] = [this.#names(node), this.#coordinator];
     const effect = this.#count(node, standsInFor);
     if (node === to) {
-      this.#store(node);
+      this.#reached.push(node);
       this.#add(
         `${standsInFor === null ? name : `The fallback node ${name}`} is the coordinator, and stores ${this.#copyFor(standsInFor)}. ${effect}`,
         [node],
@@ -135,22 +118,21 @@ class WriteStory {
   }
 
   #end(): void {
-    const { outcome, latencyMs, steps } = this.write;
-    const hints = eventsOf(steps, 'acknowledgement').filter((it) => it.stands_in_for !== null);
+    const { route, latency_ms, steps } = this.write;
+    const hints = steps.filter((it) => it.is_acknowledgement && it.fallback_for !== null);
     const holders = hints.map(({ node }) => node);
-    const owners = this.#names(...hints.flatMap(({ stands_in_for }) => stands_in_for ?? []));
+    const owners = this.#names(...hints.flatMap(({ fallback_for }) => fallback_for ?? []));
     const keep = plural(holders.length, 'keeps its hint', 'keep their hints');
     const rest = owners && ` ${this.#names(...holders)} ${keep} until ${owners} can be reached.`;
-    const result =
-      outcome === 'failed'
-        ? `The write failed after ${duration(latencyMs)}, but its copies remain.`
-        : `The write succeeded in ${duration(latencyMs)}: ${this.#names(...this.#counted)} acknowledged it.`;
+    const result = route.is_failed
+      ? `The write failed after ${duration(latency_ms)}, but its copies remain.`
+      : `The write succeeded in ${duration(latency_ms)}: ${this.#names(...this.#counted)} acknowledged it.`;
     this.#add(result + rest, holders, this.#sent);
     const { ring, members, placement, hasHandoff } = this.setting;
-    if (outcome === 'failed' || ring.quorum !== 'sloppy') return;
+    if (route.is_failed || ring.quorum !== 'sloppy') return;
     const verdict = strictVerdict({
       w: this.#need,
-      acknowledged: eventsOf(steps, 'acknowledgement').length - hints.length,
+      acknowledged: route.replicas.length,
       reachable: reachableReplicas(members, this.#coordinator, placement.replicas),
       hints: hints.length,
       absent: owners,
@@ -172,29 +154,19 @@ class WriteStory {
     return isCut ? `is cut off from ${this.#names(this.#coordinator)}` : '';
   }
 
-  /** Shows the node's copies after the write. Returns false if it has recorded none. */
-  #store(node: number): boolean {
-    const change = eventsOf(this.write.steps, 'change').findLast((it) => it.reporter === node);
-    if (change) this.#copies.set(node, change.after);
-    return change !== undefined;
-  }
-
   #over(from: number, to: number): string {
     const transport = transportTo(this.setting.members[this.#index(from)]?.observed?.report, to);
     return transport && ` over ${transport}`;
   }
 
   #add(text: string, marked: readonly number[], edges: Spotlight['edges'] = []): void {
-    const { placement } = this.setting;
-    const members = this.setting.members.map((member) => {
-      const copies = this.#copies.get(member.id);
-      const key = copies ? { ...placement, copies } : null;
-      return { ...member, observed: member.observed && { ...member.observed, key } };
-    });
+    const { route, stored } = this.write;
+    const copies = this.setting.observer.copiesDuring(route.op, Uint32Array.from(this.#reached));
+    copies.unreported = this.setting.members.flatMap(({ id }) => (stored.includes(id) ? [] : id));
     const nodes = this.#counted.map(this.#index);
     const quorum = { title: `W = ${this.#need}`, need: this.#need, nodes };
     const spotlight = { op: -1, edges: [...edges], marked: marked.map(this.#index), quorum };
-    this.steps.push({ text, members, spotlight });
+    this.steps.push({ text, copies, spotlight });
   }
 
   #edge(from: number, to: number, look: string): Spotlight['edges'][number] {
@@ -210,7 +182,7 @@ class WriteStory {
   #index = (id: number): number => this.setting.members.findIndex((member) => member.id === id);
 }
 
-export function tellWrite(write: RecordedRequest, setting: Setting): WriteStep[] {
+export function tellWrite(write: RecordedWrite, setting: Setting): WriteStep[] {
   const { steps } = new WriteStory(write, setting);
   const paths = steps.flatMap(({ spotlight }) => spotlight.edges);
   const marked = steps.flatMap(({ spotlight }) => spotlight.marked ?? []);

@@ -71,16 +71,14 @@ export async function keyOutlook(
   const stored = history.copiesAt(rest_ms).flatMap((copy) => copy.versions);
   const isSuperseded = (old: number): boolean =>
     stored.some((one) => history.has([one], old) && !history.has([old], one));
-  const recoveries = gains
-    .map((change) => ({ ...change, peer: responderOf(history, change) ?? change.peer }))
-    .map(({ reason, node, peer, wasEmpty, versions: brought, at_ms }) => ({
-      mechanism: reason as Mechanism,
-      to: name(node),
-      from: peer === null ? undefined : name(peer),
-      wasEmpty,
-      isSuperseded: brought.every(isSuperseded),
-      at_ms,
-    }));
+  const recoveries = gains.map(({ reason, node, source, wasEmpty, versions: brought, at_ms }) => ({
+    mechanism: reason as Mechanism,
+    to: name(node),
+    from: source === null ? undefined : name(source),
+    wasEmpty,
+    isSuperseded: brought.every(isSuperseded),
+    at_ms,
+  }));
   const hintsEndedBy = (cause: ChangeReason, changes: readonly TracedChange[]) =>
     changes.flatMap(({ node, hint_for, reason, versions }) =>
       hint_for !== null && reason === cause && versions.length === 0
@@ -95,22 +93,6 @@ export async function keyOutlook(
   const gaps = gapsOf(history, [...versions], rest_ms, name);
   const { settings } = run;
   return { from_ms: now, rest_ms, recoveries, spentHints, lostHints, gaps, settings, trace, moves };
-}
-
-/** Returns whose response a read repair has come from, if its coordinator had no such copy itself. */
-function responderOf(history: KeyHistory, change: TracedChange): number | undefined {
-  const { reason, node, peer, versions, at_ms } = change;
-  if (reason !== 'read_repair' || history.replicasAt(at_ms).includes(peer ?? -1)) return undefined;
-  const read = history.trace.requests.findLast(
-    (one) => one.is_read && one.coordinator === (peer ?? node) && one.started_ms <= at_ms,
-  );
-  const sources = (read?.calls ?? []).filter(
-    (call) =>
-      call.node !== node &&
-      (call.answered_ms ?? Infinity) <= at_ms &&
-      call.versions.some((one) => versions.includes(one)),
-  );
-  return sources.sort((one, other) => (one.answered_ms ?? 0) - (other.answered_ms ?? 0))[0]?.node;
 }
 
 /** Returns when the repairs are on disk, so that a kill at rest cannot undo one, or else when the next request begins. */

@@ -1,7 +1,8 @@
 /** Chooses the one activity that the ring illustrates: the most recent one. */
 
 import type { News } from '../../engine/news';
-import type { LogEvent, OpView } from '../../engine/types';
+import { faultAtOf, type Handoff } from '../../engine/protocol';
+import type { OpView } from '../../engine/types';
 import { acknowledgementsOf } from '../../state/acknowledgements';
 import type { RunView } from '../../state/run-store';
 import { isShop, isShopCart } from '../../state/shop/scenario';
@@ -13,7 +14,7 @@ import { tintsOf } from './turns';
 export interface Focus {
   op?: OpView;
   news?: News;
-  handoff?: LogEvent;
+  handoff?: Handoff;
 }
 
 /** A finished activity stays on the ring for this much virtual time. */
@@ -25,7 +26,7 @@ export function focusOf(run: RunView, key: string, isPlain = false): Focus {
   if (!snap) return {};
   const op = key ? snap.ops.find((one) => one.key === key) : run.pending();
   if (op?.outcome === 'pending') return { op };
-  const { now, faults } = snap;
+  const { now } = snap;
   // The course teaches that only requests cause suspicion, so it does not show gossip's detector.
   const isSuspicion = snap.news?.kind === 'failure' || snap.news?.kind === 'recovery';
   const isHidden = isPlain && key && isSuspicion && !snap.live && !hasLocalDetection(run);
@@ -41,11 +42,9 @@ export function focusOf(run: RunView, key: string, isPlain = false): Focus {
     candidates.push([Math.max(end, ...op.answers.map((one) => one.at_ms)), { op }]);
   }
   // A fault, or its end, makes the previous picture obsolete.
-  for (const { from_ms, to_ms = Infinity } of key ? faults : []) {
-    candidates.push([to_ms <= now ? to_ms : from_ms, {}]);
-  }
+  if (key) candidates.push([faultAtOf(snap), {}]);
   if (news && (news.informed.length > 0 || !key)) candidates.push([news.updated_ms, { news }]);
-  const handoff = key && run.marks.findLast((e) => e.kind === 'hint-delivered' && e.key === key);
+  const handoff = key && run.latestHandoff(key);
   if (handoff) candidates.push([handoff.at_ms, { handoff }]);
   return candidates.reduce((latest, one) => (one[0] >= latest[0] ? one : latest))[1];
 }
