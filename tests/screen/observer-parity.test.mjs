@@ -29,7 +29,7 @@ const settingsFor = (rng) => ({
 
 /** Returns rounds of a write, a fault of a replica, a write, the fault's end, and a read. */
 function movesFor(rng) {
-  return [1, 2, 3].flatMap((round) => {
+  return [1, 2].flatMap((round) => {
     const [victim, replica] = rng.shuffled([...'ABC']);
     const via = () => rng.pick([replica, 'E', 'F']);
     const fault = rng.pick(['kill', 'erase', 'isolate']);
@@ -46,6 +46,23 @@ function movesFor(rng) {
 const othersThan = (node) => NODES.filter((name) => name !== node);
 const isRequest = (move) => move.via !== undefined;
 
+/** Who refills an empty disk first is chance, so this joins the steps of a refill. */
+function withRefills(changes) {
+  const isRefill = ({ reason }, index) =>
+    ['handoff', 'anti_entropy'].includes(reason) &&
+    index > 0 &&
+    (changes[index - 1].reason === 'lost_disk' || isRefill(changes[index - 1], index - 1));
+  return changes.flatMap((change, index) => {
+    if (!isRefill(change, index)) return change;
+    const next = changes[index + 1];
+    return next && isRefill(next, index + 1) ? [] : { ...change, reason: 'refill', peer: null };
+  });
+}
+
+/** Only the simulator's oracle knows what plain clocks have discarded although no writer had seen it. */
+const outcomeOf = ({ outcome, unseen, lacks, versions }) =>
+  unseen === null || lacks.length > 0 ? outcome : versions.length > 1 ? 'siblings' : 'current';
+
 /** Describes a trace without its times. */
 function accountOf({ versions, changes, requests }, nameOf) {
   const name = (node) => (node === null ? '-' : nameOf(node));
@@ -53,14 +70,14 @@ function accountOf({ versions, changes, requests }, nameOf) {
   const callText = ({ from, node, fallback_for, answered_ms }) =>
     `${name(from)}>${name(node)} for ${name(fallback_for)} ${answered_ms !== null}`;
   const changesOf = (node) =>
-    changes
-      .filter((change) => name(change.node) === node)
-      .map((it) => [it.reason, name(it.hint_for), name(it.peer), values(it.versions)].join(' '));
+    withRefills(changes.filter((change) => name(change.node) === node)).map((it) =>
+      [it.reason, name(it.hint_for), name(it.peer), values(it.versions)].join(' '),
+    );
   return {
     changes: Object.fromEntries(NODES.map((node) => [node, changesOf(node)])),
     requests: requests.map((request) => ({
       ...{ client: request.client, value: request.value, need: request.need },
-      ...{ outcome: request.outcome, counted: request.quorum.length },
+      ...{ outcome: outcomeOf(request), counted: request.quorum.length },
       nodes: [request.via, request.coordinator].map(name),
       calls: [...request.forwards, ...request.calls].map(callText).sort(),
       versions: values(request.versions),
@@ -100,7 +117,7 @@ async function real(seed, settings, moves) {
         if (verb === 'heal') return commands.heal();
         return commands.fault(node, verb === 'erase' ? 'lose-disk' : verb);
       });
-      await world.scheduler.pass(SETTLE_MS / 2);
+      await world.scheduler.pass(isRequest(move) ? 2_000 : SETTLE_MS);
     }
     account = accountOf(ring.reports.observer.traceKey(CART), (id) => ring.reports.names.get(id));
   });

@@ -112,7 +112,7 @@ export class StressRing {
     const report = await this.#observer.call(
       id,
       'report',
-      { key },
+      { keys: [key] },
       { timeoutMs: REPORT_TIMEOUT_MS },
     );
     const replicas = report.node?.named[0]?.replicas ?? [];

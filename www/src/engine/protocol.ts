@@ -108,8 +108,6 @@ interface SimulatedPast {
   /** Since `marksFrom`: those that a timeline shows, of very many the newest. */
   marks: LogEvent[];
   marksTo: number;
-  /** The run's actions up to now, in the order of time. */
-  actions: RunAction[];
   /** The faults of all incidents. */
   faults: RunAction[];
   /** The loads begun up to now, in the order of time. */
@@ -132,6 +130,8 @@ export interface Snapshot extends Partial<SimulatedPast> {
   state: RingState;
   ring: Ring;
   ops: OpView[];
+  /** The run's actions up to now, in the order of time. */
+  actions: RunAction[];
   /** The latest one, which may have ended. */
   incident?: Incident;
   /** The latest join, leave, failure or recovery, and who knows of it. */

@@ -15,6 +15,7 @@ import {
   type Reply,
   type SimCalls,
   type SimRequest,
+  type SimulatedSnapshot,
   type Snapshot,
   type Spot,
   type TrialQuestion,
@@ -181,7 +182,7 @@ function next(from: number): Moved {
   return look(false);
 }
 
-function snapshot(ask: Ask): Snapshot {
+function snapshot(ask: Ask): SimulatedSnapshot {
   const w = world();
   const head = w.frame();
   const next = head[FrameHead.NextEvent] ?? 0;

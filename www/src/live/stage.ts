@@ -149,6 +149,7 @@ export class Stage {
       copies: step?.copies ?? this.#copies(reports, showsReplay && !holding),
       fateOf: (exchange) => reports.observer.fateOfExchange(exchange),
       names: reports.names,
+      actions: this.live.situation?.actions ?? [],
       replay: showsReplay ? replay : NO_REPLAY,
       tints: this.#tints.of(members.map(({ name }) => name)),
       zones: this.live.zones.names,

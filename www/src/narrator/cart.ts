@@ -2,7 +2,7 @@
 
 import type { Hint } from '../account/copies';
 import { type Facts, factsOf } from '../account/facts';
-import type { Snapshot } from '../engine/protocol';
+import { faultAtOf, type Snapshot } from '../engine/protocol';
 import type { KeyView, OpView, Version } from '../engine/types';
 import { CART } from '../state/content/scenarios';
 import { isInFlight } from '../state/in-flight';
@@ -64,10 +64,7 @@ export class Cart {
     this.shown = snap.ops.filter(({ key }) => key === CART);
     this.sent = requests.filter(({ key }) => key === CART);
     this.own = this.sent.filter(({ client }) => client === ANN);
-    const changes = snap.faults.map(({ from_ms, to_ms = Infinity }) =>
-      to_ms <= snap.now ? to_ms : from_ms,
-    );
-    this.faultAt = Math.max(0, ...changes);
+    this.faultAt = Math.max(0, faultAtOf(snap));
   }
 
   /** Whether a request was in flight at a time. */
@@ -85,7 +82,7 @@ export class Cart {
   /** The nodes that have been killed since the latest request began. */
   get killedDuringRequest(): string[] {
     const began = this.shown[0]?.started_ms ?? Infinity;
-    return this.snap.faults.flatMap(({ kind, nodes, from_ms }) =>
+    return (this.snap.faults ?? []).flatMap(({ kind, nodes, from_ms }) =>
       (kind === 'kill' || kind === 'erase') && from_ms > began ? nodes : [],
     );
   }
@@ -183,6 +180,6 @@ export class Cart {
   }
 
   #nextName(client: string): string {
-    return `${client.toLowerCase()}-${Object.keys(this.snap.state.ops).length + 1}`;
+    return `${client.toLowerCase()}-${Object.keys(this.snap.state.ops ?? {}).length + 1}`;
   }
 }

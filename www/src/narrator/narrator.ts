@@ -50,10 +50,10 @@ export function narrate(run: RunView, snap: Snapshot, outlook?: Outlook): Narrat
     isRefilling: () => false,
     killOf: () => undefined,
     // The key's view omits the hints of a node that is leaving.
-    mayHaveLost: () => Boolean(snap.state.counters.disks_lost) && cart.hints.length === 0,
+    mayHaveLost: () => Boolean(snap.state.counters?.disks_lost) && cart.hints.length === 0,
     reported: { outlook },
     isHandedOff: handoff !== undefined && handoff.at_ms >= since,
-    ending: snap.state.counters.hints_delivered ? { do: 'start-lessons' } : undefined,
+    ending: snap.state.counters?.hints_delivered ? { do: 'start-lessons' } : undefined,
   });
 }
 

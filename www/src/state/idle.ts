@@ -39,7 +39,9 @@ export class IdleSkipper {
     if (!isGuided || !playback.goal || playback.beats.isPlaying) return false;
     if (!playback.player.playing) return false;
     for (let i = 0; i < run.frame.messages; i++) if (!isBackground(run.frame.kind(i))) return false;
-    const isLoaded = run.snap?.loads.some((one) => one.at_ms + one.workload.for_ms > run.frame.now);
+    const isLoaded = run.snap?.loads?.some(
+      (one) => one.at_ms + one.workload.for_ms > run.frame.now,
+    );
     return VIEWS.includes(ui.view) && !isLoaded;
   }
 

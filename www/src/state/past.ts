@@ -114,7 +114,7 @@ export class Past {
     const run = this.here;
     const isToCome =
       later?.ops.some((op) => op.started_ms > frame.now) ||
-      later?.faults.some((fault) => fault.from_ms > frame.now || (fault.to_ms ?? 0) > frame.now);
+      later?.faults?.some((fault) => fault.from_ms > frame.now || (fault.to_ms ?? 0) > frame.now);
     if (!later || !run || !isToCome) return null;
     return { ...run, at_ms: later.end_ms, ...(later.reading && { reading: later.reading }) };
   }

@@ -211,7 +211,7 @@ export class Session extends Emitter<'moved' | 'pulled' | 'crashed'> {
   #crashed = (fatal: Fatal, deed: Deed): void => {
     const { frame, snap, kept } = this.run;
     const event = frame.nextEvent - 1;
-    const told = snap?.recent.find((one) => one.id === event)?.text ?? '';
+    const told = snap?.recent?.find((one) => one.id === event)?.text ?? '';
     const lastGood = { at_ms: frame.now, event, told, digest: frame.digest, scenario: kept };
     this.run.fatal = reportOf(fatal, lastGood, deed);
     this.open(Promise.reject(new Error(fatal.message)));

@@ -2,8 +2,7 @@
 
 import { html, type TemplateResult } from 'lit';
 import { hasLeft } from '../engine/members';
-import { MEMBERS_MAX } from '../engine/protocol';
-import type { WorldNode } from '../engine/types';
+import { MEMBERS_MAX, type RingState } from '../engine/protocol';
 import type { App } from '../state/app';
 import { headsOf, listOf, ROWS_MAX, table } from './table';
 
@@ -15,7 +14,7 @@ export function membershipTable(app: Deps): TemplateResult {
   return nodes.length > MEMBERS_MAX ? wrongOnes(app) : matrix(nodes);
 }
 
-export type Named = [string, WorldNode & { hasLeft?: boolean }];
+export type Named = [string, RingState['nodes'][string] & { hasLeft?: boolean }];
 
 /** Returns the nodes by name. One that has left the ring may still be running, or have crashed. */
 export function namedNodes({ run: { snap } }: Deps): Named[] {

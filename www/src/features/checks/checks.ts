@@ -109,7 +109,7 @@ function plainRow(one: Invariant, wounded: boolean): Row {
 function rows(app: Deps): Row[] {
   const all = app.run.snap?.state.invariants ?? [];
   const shown = all.filter((one) => one.class !== 'not promised' || one.name === SURVIVAL);
-  const wounded = (app.run.snap?.faults.length ?? 0) > 0;
+  const wounded = (app.run.snap?.faults?.length ?? 0) > 0;
   return shown.map((one) => rowOf(app, one, wounded));
 }
 

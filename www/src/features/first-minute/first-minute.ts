@@ -157,7 +157,7 @@ export class FirstMinute {
   #waysBack({ statement, action }: Narration): TemplateResult[] {
     const { run, ui } = this.app;
     if (!run.snap) return [];
-    const hasEnded = Boolean(run.snap.state.counters.hints_delivered);
+    const hasEnded = Boolean(run.snap.state.counters?.hints_delivered);
     const isWhatIf = hasEnded || statement.is === 'account';
     const [node, ...others] = new Cart(run, run.snap).nodes('crashed');
     const ways: Action[] = [];

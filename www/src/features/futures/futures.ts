@@ -313,7 +313,8 @@ class Futures implements View {
   #past(here: Here, right: number, height: number) {
     const [x0, x1] = [30, right - 42];
     const x = (ms: number) => x0 + (here.now_ms ? ms / here.now_ms : 1) * (x1 - x0);
-    const faults = this.#app.run.snap?.faults.filter((fault) => fault.from_ms <= here.now_ms) ?? [];
+    const faults =
+      this.#app.run.snap?.faults?.filter((fault) => fault.from_ms <= here.now_ms) ?? [];
     const puts = this.#app.run.snap?.ops.filter((op) => op.started_ms <= here.now_ms) ?? [];
     const [top, bottom] = [LINE_Y + 118, height - 26];
     return svg`<g aria-hidden="true">

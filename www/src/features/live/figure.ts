@@ -32,7 +32,7 @@ export class LiveFigure extends RingFigure {
 
   protected override geometry(): LiveGeometry {
     const { follower, members } = this.ring;
-    const channels = channelsOf(follower.step?.members ?? members);
+    const channels = channelsOf(follower.story?.members ?? members);
     if (!channels) return super.geometry();
     this.#withChannels = reused(this.#withChannels, { ...super.geometry(), channels });
     return this.#withChannels;

@@ -1,8 +1,8 @@
 /** Nodes and the parts of the hash space they own. */
 
 import type { TemplateResult } from 'lit';
-import type { WorldNode } from '../../engine/types';
 import type { App } from '../../state/app';
+import type { Named } from '../../ui/membership-table';
 import { stateWord } from '../../ui/names';
 import { listOf, ROWS_MAX, table } from '../../ui/table';
 
@@ -47,11 +47,11 @@ function stateOf(app: Deps, i: number): string {
 }
 
 /** By whom; in a large ring, where that is not told, by how many of all the others. */
-function suspectedBy(app: Deps, states: readonly [string, WorldNode][], i: number): string {
+function suspectedBy(app: Deps, states: readonly Named[], i: number): string {
   const name = app.run.nodeName(i);
   if (states.every(([, { suspects }]) => suspects))
     return listOf(states.filter(([, { suspects }]) => suspects?.includes(name)).map(([by]) => by));
-  const about = app.run.snap?.beliefs.find((belief) => belief.about === i);
+  const about = app.run.snap?.beliefs?.find((belief) => belief.about === i);
   const isDown = stateWord(app.run.frame.nodeState(i)) === 'crashed';
   if (!about) return isDown ? 'all others' : listOf([]);
   const many = isDown ? about.others - about.wrong : about.wrong;

@@ -381,7 +381,7 @@ export class TimeBar {
       this.#wide / LETTER_PX,
     );
     const end = this.#window.from + this.#span;
-    const broken = named(this.#events(faults, end_ms), this.#letter).filter(
+    const broken = named(this.#events(faults ?? [], end_ms), this.#letter).filter(
       ({ from, to }) => to > now && from < end,
     );
     return html`<div class="later asked">${asked.map(

@@ -232,7 +232,7 @@ class Versions implements View {
   /** The clocks that a write's client had seen, from the request that gave it its context. */
   #contextText(op: string | null): string {
     if (!op) return 'no context';
-    const seen = this.#app.run.snap?.state.ops[op]?.versions ?? [];
+    const seen = this.#app.run.snap?.state.ops?.[op]?.versions ?? [];
     const highest: Record<string, number> = {};
     for (const [node, counter] of seen.flatMap(({ clock }) => Object.entries(clock))) {
       highest[node] = Math.max(highest[node] ?? 0, counter);

@@ -42,7 +42,8 @@ export function summaryOf(
     const ids = report.links.filter((to) => transportTo(report, to) === transport);
     return ids.length > 0 ? { transport, nodes: ids.map(nameOf).sort() } : [];
   });
-  const { suspects, keys, deleted_keys, hints, key: stored } = report.node;
+  const { suspects, keys, deleted_keys, hints, named } = report.node;
+  const stored = named.find((it) => it.key === key);
   const copies = stored?.copies.map(({ hint_for, versions, omitted }) => ({
     hintFor: hint_for === null ? undefined : nameOf(hint_for),
     versions: withoutHiddenTombstones(versions.map(({ version }) => version)),
@@ -56,6 +57,6 @@ export function summaryOf(
     keys,
     deletedKeys: deleted_keys,
     hints,
-    copies: stored?.key === key ? copies : undefined,
+    copies,
   };
 }

@@ -28,6 +28,7 @@ function snapshotOf(members: Member[], copies: NodeCopy[], more: Partial<Sources
     replay: { requests: [], handoff: null, news: null },
     names: new Map(),
     key: 'cart',
+    actions: [],
     faultAt: 0,
     tints: [],
   };

@@ -14,6 +14,7 @@ import type {
   OpView,
   RequestFate,
   Ring,
+  RunAction,
   Version,
 } from '../../engine/types';
 import { UNNAMED_CLIENT } from '../../narrator/sentences';
@@ -36,6 +37,7 @@ export interface Sources {
   /** The number of each member's colour. */
   tints: number[];
   zones: string[];
+  actions: readonly RunAction[];
   /** When a node was last killed or restarted, or the network was partitioned or healed. */
   faultAt: number;
   /** The shop colours nodes by their zones, and its cards say where they run. */
@@ -75,6 +77,7 @@ export class Picture {
       ring,
       news,
       key: view,
+      actions: [...this.#sources.actions],
       ops: replay.requests.filter(isDrawn).map((request) => this.#op(request)),
       // The picture's time stands still between activities, so that the last one stays in view.
       now: Math.max(faultAt, news?.updated_ms ?? 0, requestAt, handoffAt),

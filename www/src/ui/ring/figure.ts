@@ -328,7 +328,7 @@ export class RingFigure {
     const focusNode = selection.tab === 'node' ? selection.node : -1;
     const partitions = snap.live ? '' : `, ${ring.partitions} partitions`;
     const hit = hitRadius(g, this.coarse.matches);
-    const beliefs = g.plain ? [] : snap.beliefs;
+    const beliefs = g.plain ? [] : (snap.beliefs ?? []);
     const { isOverview, shop } = this;
     const { run, ui } = this.#app;
     const stacks = isOverview ? [] : this.#stacks();

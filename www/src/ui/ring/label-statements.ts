@@ -104,7 +104,7 @@ export function copyStatements(
       isDown,
       medium: run.snap?.buffering?.includes(node) ? 'memory' : isOnDisk ? 'disk' : undefined,
       hasLostDisk:
-        (losers.has(node) && !hasBuffer && Boolean(run.snap?.state.counters.disks_lost)) ||
+        (losers.has(node) && !hasBuffer && Boolean(run.snap?.state.counters?.disks_lost)) ||
         (isDown && crash === 'erase'),
       isRestored: crash === 'restore',
       isResurrected:
@@ -132,7 +132,7 @@ export function needsDots(run: RunView, { alive, holders }: KeyView): boolean {
 /** Returns a version's dot, such as `A:2`, if the page knows it. */
 export function dotOf(run: RunView, version: Version): string | undefined {
   const { live, ops = [] } = run.snap ?? {};
-  if (live) return live.dots[nameOf(version)];
+  if (live) return live.dots[version.id];
   const entries = Object.entries(version.clock);
   const coordinator = makerOf(version, ops)?.coordinator;
   const [own, other] = entries.filter(

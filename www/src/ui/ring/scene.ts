@@ -49,7 +49,7 @@ export function wordsOf(snap: Snapshot): Words {
   const words = {
     names: snap.ring.nodes.map((node) => node.name),
     ops: snap.ops.map((op) => op.id),
-    opsTotal: Object.keys(snap.state.ops).length,
+    opsTotal: Object.keys(snap.state.ops ?? {}).length,
   };
   WORDS.set(snap, words);
   return words;

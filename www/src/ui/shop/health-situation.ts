@@ -41,7 +41,9 @@ export function situationOf(run: RunView): ShopSituation | null {
   const indices = members.map(({ index }) => index);
   // The reason names these nodes already.
   const { down, full } = report.health.outstanding;
-  const faults = run.snap.faults.filter((fault) => ![...down, ...full].includes(nodeOf(fault)));
+  const faults = (run.snap.faults ?? []).filter(
+    (fault) => ![...down, ...full].includes(nodeOf(fault)),
+  );
   // A shop's report lists its carts, unless there are too many.
   const isCart = (key: string) =>
     report.ranges.length > 0 ? isShopCart(key) : report.keys.some((it) => it.key === key);
