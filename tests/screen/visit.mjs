@@ -194,7 +194,7 @@ export class Visit {
       age: scheduler.now,
       nodes: Object.fromEntries(nodes),
       // The picture draws only members. Without any view on a disk, it keeps the last ring.
-      replicas: latest.report.key.replicas.map(nameOf).filter((name) => isMember(name)),
+      replicas: latest.report.named[0].replicas.map(nameOf).filter((name) => isMember(name)),
       members: machines.map(({ name }) => name).filter(isMember),
       isMoving: latest.status.moving_partitions > 0,
       hasRing: latest.status.members.length > 0 && !isViewLost,
