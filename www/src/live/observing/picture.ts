@@ -18,7 +18,6 @@ import type {
   WorldState,
 } from '../../engine/types';
 import { UNNAMED_CLIENT } from '../../narrator/sentences';
-import { nameOf } from '../../state/versions';
 import { isCartKey } from './carts';
 import { HOSTS, type Member, partitionOf } from './members';
 import { FLIGHT_MS, type Flight, type Replay, type ShownRequest } from './replay';
@@ -262,7 +261,7 @@ export class Picture {
       const entry = Object.entries(version.clock).findLast(
         ([actor, highest]) => highest === counter && actor.split('~')[0] === this.#name(node),
       );
-      return entry ? [[nameOf(version), entry.join(':')]] : [];
+      return entry ? [[version.id, entry.join(':')]] : [];
     });
     return Object.fromEntries(dots);
   }
@@ -282,7 +281,8 @@ export class Picture {
     }));
     const text = written === null ? undefined : typeof written === 'string' ? written : '(binary)';
     // The nodes do not report the clock of a write.
-    const stored = text !== undefined && outcome === 'ok' ? [{ clock: {}, value: text }] : [];
+    const stored =
+      text !== undefined && outcome === 'ok' ? [{ id: exchange, clock: {}, value: text }] : [];
     const unnamed = this.#sources.hasShoppers && isCartKey(key) ? 'A shopper' : UNNAMED_CLIENT;
     return {
       id: exchange,
@@ -372,7 +372,11 @@ const isDrawn = ({ outcome, shownAt, isHeld }: ShownRequest): boolean =>
 
 /** Stands for siblings that a report only counts. */
 const placeholders = (count: number): Version[] =>
-  Array.from({ length: count }, (_, i) => ({ clock: { omitted: i }, value: '' }));
+  Array.from({ length: count }, (_, i) => ({
+    id: `omitted-${i}`,
+    clock: { omitted: i },
+    value: '',
+  }));
 
 function nodeRow({ state, presumed, observed }: Member): Record<number, number> {
   return {

@@ -217,8 +217,8 @@ function gapsOf(
       .filter((version) => history.copiesOf(version, at_ms).length > 0);
     return missing.map((number) => {
       const copies = history.copiesOf(number, at_ms);
-      const { value = null, clock = {} } = versions[number] ?? {};
-      const version = value === null ? { deleted: true, clock } : { value, clock };
+      const { id = '', value = null, clock = {} } = versions[number] ?? {};
+      const version = value === null ? { id, deleted: true, clock } : { id, value, clock };
       const holders = (owner: number | null): string[] =>
         copies.flatMap(({ node, hint_for }) => (hint_for === owner ? name(node) : []));
       return {
