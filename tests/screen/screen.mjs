@@ -4,6 +4,7 @@ import { labelOf } from '../../www/src/narrator/first-words';
 import { sentenceOf } from '../../www/src/narrator/sentences';
 import { clientStatements, copyStatements } from '../../www/src/ui/ring/label-statements';
 import { clientLabels, replicaLabels } from '../../www/src/ui/ring/labels';
+import { lostWrite } from '../../www/src/ui/ring/losses';
 import {
   falseCard,
   falseClient,
@@ -60,6 +61,20 @@ export function falsehoodOn(run, { statement, action }, truth) {
     .map((one) => falseValue(truth, one))
     .find(Boolean);
   return falseCard(truth, Object.fromEntries(copies)) ?? falseClient(truth, clients) ?? value;
+}
+
+/** Returns the lines of the simulated ring's cards, each with the name of its node or its client. */
+export function cardsOn(run) {
+  const { key: view, ops } = run.snap;
+  const requests = ops.filter(({ key }) => key === view.key);
+  const textsOf = ({ lines }) => lines.map(({ text }) => text);
+  return [
+    ...replicaLabels(run, view, DETAIL).map((it) => ({ node: it.of, lines: textsOf(it) })),
+    ...clientLabels(requests, false, lostWrite(run, view)).map((it) => ({
+      client: it.of,
+      lines: textsOf(it),
+    })),
+  ];
 }
 
 /** Picks one of the entries `[weight, value]`. */

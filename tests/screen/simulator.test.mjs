@@ -6,7 +6,8 @@ import { initSync } from '../../www/pkg/dynamo_playground.js';
 import { Rng } from '../../www/shared/rng';
 import { CartOutlook } from '../../www/src/narrator/cart-outlook';
 import { CART, FIRST_MINUTE } from '../../www/src/state/content/scenarios';
-import { falsehoodOn, flawOn, weighted } from './screen.mjs';
+import { falseRemark } from './card-claims.mjs';
+import { cardsOn, falsehoodOn, flawOn, weighted } from './screen.mjs';
 import { Simulation } from './simulation.mjs';
 
 const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..640' : '0..50');
@@ -100,7 +101,24 @@ function randomCommand(rng, { state, ops }, number) {
   ]);
 }
 
-async function visit(seed, told) {
+/** Ann saves an item, and every node that has it loses its disk, some of them at the same instant. */
+function* lossOfCart(rng, run) {
+  yield { ms: 2_500 };
+  const holders = run.snap.key.holders.map(({ node }) => run.nodeName(node));
+  for (const node of rng.shuffled(holders))
+    yield { command: { crash: { node, disk: 'lose' } }, ms: rng.pick([0, 0, 60, 2_500]) };
+  for (const node of holders.filter(() => rng.below(3) === 0))
+    yield { command: { restart: { node } }, ms: rng.pick([0, 2_500]) };
+  const [{ id, value }] = run.snap.ops;
+  const running = Object.entries(run.snap.state.nodes).filter(([, { state }]) => state === 'up');
+  // The new value repeats the lost one, begins with it, or differs.
+  const put = { as: 'again', key: CART, client: 'Ann', via: rng.pick(running)[0] };
+  put.value = rng.pick([value, `${value}, eggs`, 'eggs']);
+  yield { command: { put: { ...put, context: rng.pick([id, undefined]) } }, ms: 2_500 };
+}
+
+/** `opening` yields the first actions. One without a command presses the main button. */
+async function visit(seed, told, opening = () => [].values(), actions = ACTIONS) {
   const [rng, simulation] = [new Rng(String(seed)), new Simulation()];
   const { run } = simulation;
   const versioning = rng.pick(['vector-clock', 'dotted']);
@@ -110,6 +128,7 @@ async function visit(seed, told) {
   const log = [versioning];
   let erasedAt = 0;
   const restarted = new Set();
+  const erasures = [];
   const fail = (problem) => {
     throw new Error(`Seed ${seed}: ${problem}\n${log.join('\n')}`);
   };
@@ -129,21 +148,35 @@ async function visit(seed, told) {
       key: CART,
       request: request?.id,
     });
-    const problem = flawOn(run, narration) ?? falsehoodOn(run, narration, truth);
+    const cards = cardsOn(run);
+    const problem =
+      flawOn(run, narration) ??
+      falsehoodOn(run, narration, truth) ??
+      falseRemark({ ...truth, versioning, erasures }, cards);
+    if (cards.some(({ lines }) => lines.includes('✕ Saved write is lost')))
+      told['lost card'] = (told['lost card'] ?? 0) + 1;
     if (problem) fail(problem);
     told[narration.statement.is] = (told[narration.statement.is] ?? 0) + 1;
     return narration.action;
   };
   let action = await check();
-  for (let number = 0; number < ACTIONS; number++) {
-    const isMain = rng.below(5) < 2 && action?.command;
-    const json = JSON.stringify(isMain ? action.command : randomCommand(rng, run.snap, number));
+  const planned = opening(rng, run);
+  for (let number = 0; number < actions; number++) {
+    const { value: next } = planned.next();
+    const isMain = (next ? !next.command : rng.below(5) < 2) && action?.command;
+    const command = isMain
+      ? action.command
+      : (next?.command ?? randomCommand(rng, run.snap, number));
+    const json = JSON.stringify(command);
     log.push(`${run.snap.now} ms${isMain ? ', main button' : ''}: ${json.slice(0, 200)}`);
     // The engine refuses a visitor's impossible command, but must accept the main button's.
     await simulation.move('command', { json }).catch((error) => isMain && fail(error.message));
-    if (json.includes('"lose"')) erasedAt = run.snap.now + 1;
+    if (command.crash?.disk === 'lose') {
+      erasedAt = run.snap.now + 1;
+      erasures.push({ node: command.crash.node, at_ms: run.snap.now });
+    }
     action = await check();
-    const ms = rng.pick([0, 60, 300, 2_500, 2_500, 2_500]);
+    const ms = next?.ms ?? rng.pick([0, 60, 300, 2_500, 2_500, 2_500]);
     if (ms === 0) continue;
     await simulation.pass(ms);
     action = await check();
@@ -159,6 +192,13 @@ test('the first minute says nothing false to random visitors', async () => {
   console.log(`${(TO - FROM) * ACTIONS} actions: ${JSON.stringify(told)}`);
   if (failures.length > 0) console.error(failures.slice(0, 12).join('\n\n'));
   expect(failures.length).toBe(0);
+});
+
+test('the cards say nothing false to visitors who write after a loss', async () => {
+  const told = {};
+  const runs = Math.ceil((TO - FROM) / 2);
+  for (let seed = FROM; seed < FROM + runs; seed++) await visit(seed, told, lossOfCart, 12);
+  expect(told['lost card']).toBeGreaterThanOrEqual(runs);
 });
 
 test('a write that timed out and is gone does not make the old cart unseen', () => visit(493, {}));

@@ -30,10 +30,10 @@ function commandOf({ run }, move) {
   }[verb];
 }
 
-async function lesson(number, step, at_ms, isPlayed) {
+async function lesson(number, step, at_ms, progress) {
   const app = await playing(Number(number), Number(step), Number(at_ms));
-  if (isPlayed && app.guide.phase === 'asked') await app.guide.choose(0);
-  if (isPlayed && app.guide.phase === 'playing') await app.guide.toEnd();
+  if (progress && app.guide.phase === 'asked') await app.guide.choose(0);
+  if (progress === 'played' && app.guide.phase === 'playing') await app.guide.toEnd();
   await app.session.pull();
   const move = async (words) => {
     const [, label] = /^press (.*)/.exec(words) ?? [];
@@ -128,7 +128,7 @@ async function partitionFigure(presses) {
 }
 
 export const PLACES = [
-  [/^lesson (\d+)\.(\d+)(?: at ([\d.]+) ms)?(, played)?$/, lesson],
+  [/^lesson (\d+)\.(\d+)(?: at ([\d.]+) ms)?(?:, (answered|played))?$/, lesson],
   [/^story of (.+?), (?:step (\d+)|last step)(, with its steps)?$/, story],
   [/^first minute after (\d+) press(?:es)?(?:, (\d+) ms into the next)?$/, firstMinute],
   [/^partition figure after (\d+) presses$/, partitionFigure],

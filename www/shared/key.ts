@@ -11,6 +11,7 @@ export function keyError(key: string | Uint8Array): string | null {
 
 /** Throws if a key is empty or too long. */
 export function checkKey(key: string): void {
+  if (key === '') throw new Error('the key is empty; enter one, such as cart:ann');
   const error = keyError(key);
   if (error) throw new Error(`key: ${error}`);
 }

@@ -325,7 +325,7 @@ test('a visitor stores a key, makes siblings across a partition, and merges them
   await ring.button('Pause').click();
   await ring.button('Put or get your own key').press('Enter');
   await expect(field('Key')).toBeFocused();
-  await send('Put', 'key: found 0 bytes');
+  await send('Put', 'the key is empty');
   await field('Key').pressSequentially('café <b>');
   await expect(form.getByText('abfdc19608fad5ef69df39b0710dd06c')).toBeInViewport();
   await field('Metadata name 1').fill('by=<i>');

@@ -7,7 +7,8 @@
 import type { KeyView, Version } from '../engine/types';
 import { plainText } from '../state/node-marks';
 import type { Gap } from '../state/outlook/outlook';
-import { includes, versionText } from './copies';
+import { includes } from '../state/versions';
+import { versionText } from './copies';
 import type { Facts } from './facts';
 import { failuresText, lostDisksText, lostHintsText, lostKeysText } from './harm';
 import { keyAccount } from './key';
@@ -16,7 +17,7 @@ import { readAccount } from './read';
 import { recoveryTexts, spentHintsText } from './recovery';
 import { repairToCome, transferToCome } from './repair';
 import { ringAccount } from './ring';
-import { roleText, scenarioTexts } from './role';
+import { plannedText, roleText, scenarioTexts } from './role';
 import { essential, joined, type KeySentences, type Sentences } from './sentences';
 import { writeAccount } from './write';
 
@@ -26,7 +27,7 @@ export function sentencesOf(facts: Facts): Sentences {
   const losses = [lostKeysText(facts), ...harm].filter(Boolean);
   if (losses.length > 0) losses.push(lostDisksText(facts));
   const worst = [...losses, failuresText(facts), lostHintsText(facts), ...scenarioTexts(facts)];
-  return { ...topic, harm: worst.filter(Boolean) };
+  return { ...topic, harm: [plannedText(facts), ...worst].filter(Boolean) };
 }
 
 function topicOf(facts: Facts): Sentences {
@@ -43,17 +44,17 @@ function topicOf(facts: Facts): Sentences {
       optional: [...optional, essential(others), facts.snap.live ? role : ''],
     };
   }
-  const isSubject = ({ version }: Gap): boolean => includes(facts, subject, version);
+  const isSubject = ({ version }: Gap): boolean => includes(subject, version);
   const isWrite = request && request.kind !== 'get';
   const isOneTopic = !others && (isWrite || subject.length === 1) && outlook.gaps.every(isSubject);
   // Siblings can have the same value.
   const nameOf = (version: Version): string =>
     others &&
     view.alive.length === 2 &&
-    !includes(facts, subject, version) &&
-    includes(facts, view.alive, version)
+    !includes(subject, version) &&
+    includes(view.alive, version)
       ? 'that version'
-      : versionText(version);
+      : versionText(facts, version);
   const details = optional.filter(Boolean);
   const later = isOneTopic ? details.splice(1) : [];
   return {

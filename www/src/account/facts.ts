@@ -1,7 +1,7 @@
 /** What an account is made from. This file is small enough for the first load. */
 
 import type { Snapshot } from '../engine/protocol';
-import type { KeyView, LostWrite, OpView, Version } from '../engine/types';
+import type { KeyView, LostWrite, OpView, RunAction } from '../engine/types';
 import type { Outlook } from '../state/outlook/outlook';
 import type { RunView } from '../state/run-store';
 import { shortened } from '../state/text';
@@ -18,12 +18,12 @@ export interface Facts {
   request?: OpView;
   /** The known requests, for any key. They tell which write made which version. */
   requests: readonly OpView[];
-  /** Versions that were stored before the request began, if `requests` may not cover them. */
-  earlier?: readonly Version[];
   /** The acknowledged writes that the engine has found to be lost with disks or write buffers. */
   lost?: readonly LostWrite[];
   /** In a what-if: when its first move was made. */
   began_ms?: number;
+  /** In a lesson's what-if: the faults that the lesson itself has caused since then. */
+  planned?: readonly RunAction[];
   /** The node that the visitor has broken, or asked about. */
   node?: string;
   /** In a what-if: what has followed from the latest move, and what is still open. */
@@ -36,10 +36,6 @@ export const isCart = ({ keyName }: Facts): boolean => /^cart[:-]/.test(keyName)
 
 export const keyText = (facts: Facts): string =>
   isCart(facts) ? 'the cart' : shortened(facts.keyName);
-
-/** Returns the key's loss since a time. Of a lost write and its ancestors, the engine lists the newest. */
-export const lossSince = ({ lost, view }: Facts, ms: number): LostWrite | undefined =>
-  lost?.find(({ key, at_ms }) => key === view?.key && at_ms >= ms);
 
 /** Returns the facts of the latest snapshot. A request counts only while its key is selected. */
 export function factsOf(run: RunView, snap: Snapshot, more: Partial<Facts> = {}): Facts {

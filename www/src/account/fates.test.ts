@@ -153,3 +153,23 @@ test('a write that a read did not find can still appear only until it is superse
   expect(told()).toContain('did not find Ann’s write, which timed out.');
   sim.free();
 });
+
+test('reads and writes that fail are each given their own quorum', async () => {
+  const { sim, tell } = await start({ down: 'BCDEF', via: 'A', settings: { r: 2, w: 3 } });
+  expect(tell()).toContain(
+    'Reads and writes now fail: they need 2 and 3 nodes, and can reach only 1.',
+  );
+  sim.free();
+});
+
+test('two writes of one value that both time out are told apart', async () => {
+  const { sim, id, issue, tell } = await start({ down: '', via: 'A' });
+  for (const node of 'AB') issue(FAULTS.isolate(node));
+  const other = issue({ put: { key: CART, value: 'milk', via: 'B', client: 'Bob' } });
+  sim.seek(SENT_MS + 6000);
+  expect(tell({ request: sim.op(id) })).toContain('Yet A stores it.');
+  expect(tell({ request: sim.op(other) })).toContain('Yet B stores it.');
+  const unreported = tell({ request: { ...sim.op(id), made: undefined } });
+  expect(unreported).toContain('timed out. The nodes have not reported what became of it.');
+  sim.free();
+});

@@ -4,8 +4,8 @@ import { counted, plural } from '../../shared/prose.ts';
 import { nodesOf, ROUNDING_MS } from '../engine/actions';
 import type { KeyView, OpView } from '../engine/types';
 import { nodeList } from '../state/node-marks';
-import { makerOf } from '../state/versions';
-import { copiesOf, type Hint, includes, madeBy } from './copies';
+import { includes, makerOf } from '../state/versions';
+import { copiesOf, type Hint, madeBy } from './copies';
 import { type Facts, keyText } from './facts';
 import { unique } from './placement';
 import { hasLostDiskSince, largestQuorum, replicasOf } from './reach';
@@ -48,8 +48,8 @@ export function failuresText(facts: Facts): string {
   if (needs.length === 0) return '';
   const requests = needs.length > 1 ? 'Reads and writes' : r > most ? 'Reads' : 'Writes';
   const isOfKey = facts.view && quorum !== 'sloppy';
-  const need = Math.min(...needs);
-  const wanted = `${need} ${plural(need, isOfKey ? 'replica' : 'node')}`;
+  const noun = plural(Math.max(...needs), isOfKey ? 'replica' : 'node');
+  const wanted = `${unique(needs).join(' and ')} ${noun}`;
   const where = most > 0 && facts.snap.ring.cuts.length > 0 ? ' on any side of the partition' : '';
   const reached = most > 0 ? `only ${most}` : 'none';
   return `${requests}${isOfKey ? ` of ${keyText(facts)}` : ''} now fail: they need ${wanted}, and can reach ${reached}${where}.`;
@@ -57,8 +57,8 @@ export function failuresText(facts: Facts): string {
 
 /** Returns the hints of a write that are gone with their holders' disks, and are still missed. */
 function missedHints(facts: Facts, view: KeyView, write: OpView | undefined): Hint[] {
-  const versions = write ? madeBy(facts, view, write).versions : [];
-  if (!write || !versions.some((one) => includes(facts, view.alive, one))) return [];
+  const versions = write ? madeBy(view, write) : [];
+  if (!write || !versions.some((one) => includes(view.alive, one))) return [];
   const { nodes, hints } = copiesOf(facts, view, versions);
   const isErased = (name: string): boolean => hasLostDiskSince(facts, name, write.started_ms);
   const isMissed = (owner: string): boolean =>

@@ -3,9 +3,9 @@
 import { ROUNDING_MS } from '../engine/actions';
 import type { KeyView, LostWrite, OpView } from '../engine/types';
 import { markNode } from '../state/node-marks';
-import { makerOf, wasDeleted } from '../state/versions';
-import { type Copies, copiesOf, holdersOf, includes, quoted, versionText } from './copies';
-import { type Facts, keyText, lossSince } from './facts';
+import { hasMade, makerOf, wasDeleted } from '../state/versions';
+import { type Copies, copiesOf, holdersOf, quoted, versionText } from './copies';
+import { type Facts, keyText } from './facts';
 import { hasHarmed } from './harm';
 import { consequences, holdersText } from './placement';
 import { absenceOf, isReachable, replicasOf } from './reach';
@@ -21,9 +21,10 @@ export function newestText(facts: Facts, view: KeyView): string {
   const [version, sibling] = view.alive;
   if (sibling) return siblingsText(facts, view, copies);
   if (version?.deleted) return `${holdersText(facts, copies, `the tombstone of ${key}`)}.`;
-  const older = `the older version ${quoted(version?.value)}`;
+  const older = `the older version ${quoted(facts, version?.value)}`;
   // The lost write may have been concurrent with the last one.
-  const isLast = version && includes(facts, lastAcknowledged(facts)?.versions ?? [], version);
+  const last = lastAcknowledged(facts);
+  const isLast = version && last && hasMade(last, version);
   const isOlder = (lossOf(facts) && !isLast) || wasDeleted(facts.requests, view.key, version);
   return `${holdersText(facts, copies, isOlder ? older : `the newest version of ${key}`)}.`;
 }
@@ -58,24 +59,26 @@ function isRewritten({ snap, versioning, view, requests }: Facts, write: OpView)
       started_ms > write.started_ms &&
       (isByTime || context === write.id),
   );
-  return Boolean(view?.alive.some(({ value }) => later.some((put) => put.value === value)));
+  return Boolean(view?.alive.some((one) => makerOf(one, later)));
 }
 
 /** Returns the key's lost write, unless a write has been acknowledged since. */
 function lossOf(facts: Facts): LostWrite | undefined {
   const write = lastAcknowledged(facts);
-  if (write) return isRewritten(facts, write) ? undefined : lossSince(facts, write.started_ms);
-  return facts.view?.alive.length === 0 ? lossSince(facts, 0) : undefined;
+  const loss = facts.lost?.find(({ key }) => key === facts.view?.key);
+  if (!write) return facts.view?.alive.length === 0 ? loss : undefined;
+  const isCurrent = loss && (hasMade(write, loss) || loss.at_ms > write.started_ms);
+  return isCurrent && !isRewritten(facts, write) ? loss : undefined;
 }
 
 /** Says that the key's last acknowledged write is lost, or that a deleted value is back. */
 export function anomalyText(facts: Facts, view: KeyView): string {
   const revived = view.alive.find((one) => wasDeleted(facts.requests, view.key, one));
   if (revived)
-    return `The value ${quoted(revived.value)} was deleted, but it is back, because no tombstone is left.`;
+    return `The value ${quoted(facts, revived.value)} was deleted, but it is back, because no tombstone is left.`;
   const loss = lossOf(facts);
   if (!loss) return '';
-  const what = loss.value === null ? 'delete' : `write of ${quoted(loss.value)}`;
+  const what = loss.value === null ? 'delete' : `write of ${quoted(facts, loss.value)}`;
   const isEarlier = loss.at_ms < (facts.began_ms ?? 0) - ROUNDING_MS;
   return `The acknowledged ${what} ${isEarlier ? 'was lost before this what-if' : 'is lost'}.`;
 }
@@ -113,7 +116,7 @@ export function keyAccount(facts: Facts, view: KeyView): KeySentences {
     .map((one) => ({ one, own: copiesOf(facts, view, [one]) }))
     .sort((a, b) => reachableIn(facts, a.own) - reachableIn(facts, b.own));
   const isAlike = JSON.stringify(rarest?.own) === JSON.stringify(copies) && view.alive.length > 1;
-  const name = rarest && (sibling || lossOf(facts)) ? versionText(rarest.one) : 'it';
+  const name = rarest && (sibling || lossOf(facts)) ? versionText(facts, rarest.one) : 'it';
   const it = isAlike ? 'them' : name;
   const optional = rarest ? consequences(facts, view, rarest.own, write, it) : [];
   return { harm: [anomaly], required, optional };

@@ -5,7 +5,6 @@ import { emptiedNodes } from '../engine/actions';
 import type { Version } from '../engine/types';
 import { markNode } from '../state/node-marks';
 import { descendsFrom } from '../state/versions';
-import { includes } from './copies';
 import type { Facts } from './facts';
 import { absenceOf, isReachable } from './reach';
 import type { Sentences } from './sentences';
@@ -33,15 +32,10 @@ export function nodeAccount(facts: Facts, name: string): Sentences {
     return { required: [stores, hints ? 'Hints wait with their holder.' : 'No data is affected.'] };
   const others = Object.entries(state.nodes).filter(([other]) => isReachable(facts, other));
   const isElsewhere = (key: string, version: Version): boolean =>
-    others.some(
-      ([
-        ,
-        {
-          keys: { [key]: stored = [] },
-        },
-      ]) =>
-        includes(facts, stored, version) ||
-        stored.some(({ clock }) => descendsFrom(clock, version.clock)),
+    others.some(([, other]) =>
+      other.keys[key]?.some(
+        ({ id, clock }) => id === version.id || descendsFrom(clock, version.clock),
+      ),
     );
   const unique = keys.filter(([key, versions]) => !versions.every((one) => isElsewhere(key, one)));
   const { length } = unique;

@@ -87,10 +87,13 @@ export function areAbsent({ run, absent }: Reading, names: string, how: string):
 }
 
 /** Whether a quotation, which may be shortened, is of this value. */
-export const isQuoted = (quotation: string, value: unknown): boolean =>
-  quotation.endsWith('…”')
-    ? String(value).startsWith(quotation.slice(1, -2))
-    : quotation === `“${value}”`;
+/** A quotation of a shop's cart has a space after each comma. */
+export function isQuoted(quotation: string, value: unknown): boolean {
+  const [quoted = '', whole = ''] = [quotation.slice(1, -1), String(value)].map((text) =>
+    text.replaceAll(', ', ','),
+  );
+  return quoted.endsWith('…') ? whole.startsWith(quoted.slice(0, -1)) : quoted === whole;
+}
 
 /** Returns the versions that "it" stands for, or those that a sentence names in its place. */
 export function versionsNamed({ run, it }: Reading, words: string): Version[] {

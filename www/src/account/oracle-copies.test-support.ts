@@ -124,8 +124,7 @@ const WHAT =
   '(it|its tombstone|a (?:version|tombstone) that the read lacks|the older version “.*”|(?:the newest version|the tombstone|concurrent versions|one version) of <key>)';
 const OPENING = '(Yet |So far, |That is stale: |)';
 const HINTS = '(?:a hint|hints) (?:for <nodes>|until <nodes> returns?)';
-const ENDING =
-  '((?:, unless that is an equal write’s copy)?(?:, but another write has superseded it)?)';
+const ENDING = '((?:, but another write has superseded it)?)';
 
 export const COPY_CLAUSES: Clause[] = [
   clause(

@@ -4,6 +4,8 @@ import { type Clause, clause, list, number } from './oracle-clause.test-support'
 import { isLost, lastAcknowledged } from './oracle-requests.test-support';
 import { copiesIn, same, type Witness } from './oracle-witness.test-support';
 
+/** It names a cause of the harm, and so comes before that. */
+const PLANNED = /^As the lesson had planned/;
 /** In the order in which they must be told. */
 const RANKS = [
   /\blost( an acknowledged write)? for good| is lost\b|was lost before this|it is back|were erased/,
@@ -38,6 +40,14 @@ export const HARM_CLAUSES: Clause[] = [
         ({ nodes, from_ms, to_ms = 0 }) => nodes.includes(name) && to_ms > from_ms + 1,
       ),
   ),
+  clause('As the lesson had planned, (.+)', ({ run }, clauses) =>
+    clauses.split(', and ').every((one) => {
+      const [, names = '', fault] =
+        /^(.+?) (went down|lost (?:its disk|their disks))$/.exec(one) ?? [];
+      const kind = fault === 'went down' ? 'kill' : 'erase';
+      return fault && list(names).every((name) => run.suffered(name, kind));
+    }),
+  ),
   clause('The scenario has also stopped some messages', ({ run }) =>
     run.actions.some(({ kind }) => kind === 'message'),
   ),
@@ -55,8 +65,8 @@ export const HARM_CLAUSES: Clause[] = [
     },
   ),
   clause(
-    '(Reads and writes|Reads|Writes)(?: of <key>)? now fail: they need <count> (?:replica|node)s?, and can reach (?:none|only <count>)(?: on any side of the partition)?',
-    ({ run }, requests, need, reached) => {
+    '(Reads and writes|Reads|Writes)(?: of <key>)? now fail: they need <count>(?: and <count>)? (?:replica|node)s?, and can reach (?:none|only <count>)(?: on any side of the partition)?',
+    ({ run }, requests, need, other, reached) => {
       const { r, w } = run.ring;
       const truth = doomed(run);
       const kinds = [
@@ -66,7 +76,9 @@ export const HARM_CLAUSES: Clause[] = [
       return (
         requests === truth.requests &&
         number(reached) === truth.most &&
-        number(need) === Math.min(...kinds.map((kind) => (kind === 'get' ? r : w))) &&
+        kinds.every((kind) =>
+          kind === 'get' ? r === number(need) : w === number(other || need),
+        ) &&
         kinds.every((kind) => run.wouldFail(kind, run.names))
       );
     },
@@ -92,7 +104,9 @@ export const HARM_CLAUSES: Clause[] = [
 
 /** Returns the harm that an account omits, or tells too late. */
 export function untoldHarm(run: Witness, sentences: readonly string[]): string[] {
-  const ranks = sentences.map((one) => [...RANKS, /./].findIndex((rank) => rank.test(one)));
+  const ranks = sentences.map((one) =>
+    [PLANNED, ...RANKS, /./].findIndex((rank) => rank.test(one)),
+  );
   const write = lastAcknowledged(run);
   const isAboutIt = [undefined, write].includes(run.request) || run.request?.kind === 'get';
   const due = [

@@ -150,6 +150,11 @@ export const REQUEST_CLAUSES: Clause[] = [
       );
     },
   ),
+  clause('The nodes have not reported what became of it', (reading) => {
+    const { request } = reading.run;
+    reading.isPlaced = true;
+    return request !== undefined && request.outcome !== 'ok' && request.made === undefined;
+  }),
   heard('<request> timed out(?:: (.*))?', 'timeout', isReason),
   clause(
     'It changed nothing(, so <client> can safely try again( through another node)?)?',
@@ -265,11 +270,11 @@ export const REQUEST_CLAUSES: Clause[] = [
     Boolean(run.request && isLost(run, run.request)),
   ),
   clause(
-    'The acknowledged (?:delete|write of “(.*?)…?”) (is lost|was lost before this what-if)',
+    'The acknowledged (?:delete|write of (“.*”)) (is lost|was lost before this what-if)',
     ({ run }, value, when) => {
       const isIt = (op: OpView): boolean =>
         op.key === run.key &&
-        (value ? Boolean(op.value?.startsWith(value)) : op.kind === 'delete') &&
+        (value ? isQuoted(value, op.value) : op.kind === 'delete') &&
         isLost(run, op);
       const isFound = lastAcknowledged(run) ? run.ops.some(isIt) : run.hasEarlierLoss;
       return isFound && (when === 'is lost' || !run.lostKeys.includes(run.key));

@@ -3,7 +3,8 @@
 import { ROUNDING_MS } from '../engine/actions';
 import type { KeyView, OpView } from '../engine/types';
 import { nodeList, withVerb } from '../state/node-marks';
-import { copiesOf, holdersOf, includes, madeBy, quoted } from './copies';
+import { hasMade, includes } from '../state/versions';
+import { copiesOf, holdersOf, quoted } from './copies';
 import type { Facts } from './facts';
 import { anomalyText, newestText } from './key';
 import { clientOf, failureText, requestText, retryText, subjectOf } from './outcome';
@@ -26,18 +27,18 @@ export function readAccount(facts: Facts, view: KeyView, read: OpView): KeySente
     const optional = [absentText(facts, unnamed), mayRetry ? retry : ''];
     return { harm, required, optional };
   }
-  const heard = `${subjectOf(read)} returned ${resultText(read)}${respondersText(read)}.`;
+  const heard = `${subjectOf(read)} returned ${resultText(facts, read)}${respondersText(read)}.`;
   // A client never receives a tombstone. Its read has missed one only if it returned what that deleted.
-  const isCurrent = read.versions.every((one) => includes(facts, view.alive, one));
+  const isCurrent = read.versions.every((one) => includes(view.alive, one));
   const missed = view.alive.filter(
-    (one) => !includes(facts, read.versions, one) && !(one.deleted && isCurrent),
+    (one) => !includes(read.versions, one) && !(one.deleted && isCurrent),
   );
   const copies = copiesOf(facts, view, missed);
   const holders = holdersOf(copies);
   if (holders.length === 0) {
     const isNewest = !harm[0] && read.versions.length > 0 && !facts.unreported?.length && isCurrent;
     const state = isNewest ? 'No node has anything newer.' : newestText(facts, view);
-    const revealed = revealedWrite(facts, view, read);
+    const revealed = revealedWrite(facts, read);
     const optional = [absentReplicas(facts, view, read)];
     return {
       harm,
@@ -64,11 +65,11 @@ function absentText(facts: Facts, holders: readonly string[]): string {
   return absent.length > 0 ? `${absenceText(facts, absent)}.` : '';
 }
 
-function resultText({ versions }: OpView): string {
+function resultText(facts: Facts, { versions }: OpView): string {
   const [version, sibling] = versions;
   if (versions.every(({ deleted }) => deleted)) return 'nothing';
   if (sibling) return `${versions.length} concurrent versions`;
-  return quoted(version?.value);
+  return quoted(facts, version?.value);
 }
 
 function respondersOf({ answers, started_ms, latency_ms = 0 }: OpView): string[] {
@@ -87,25 +88,20 @@ const writeBefore = ({ requests }: Facts, read: OpView): OpView | undefined =>
       key === read.key && kind !== 'get' && started_ms < read.started_ms,
   );
 
-/** Tells of a put that timed out, and whose value the read has not returned. */
+/** Tells of a put that timed out, and whose version the read has not returned. */
 function unfoundWrite(facts: Facts, view: KeyView, read: OpView): string {
   const write = writeBefore(facts, read);
-  if (write?.outcome !== 'timeout' || write.kind !== 'put') return '';
-  const { versions, isAmbiguous } = madeBy(facts, view, write);
-  const isRead =
-    versions.some((one) => includes(facts, read.versions, one)) ||
-    read.versions.some(({ value }) => value === write.value);
-  if (isRead || isAmbiguous) return '';
-  const isStored = versions.some((one) => includes(facts, view.alive, one));
+  if (write?.outcome !== 'timeout' || write.kind !== 'put' || !write.made) return '';
+  if (read.versions.some((one) => hasMade(write, one))) return '';
+  const isStored = view.alive.some((one) => hasMade(write, one));
   return `The read did not find ${requestText(write)}, which timed out${isStored ? ' but can still appear' : ''}.`;
 }
 
 /** A read is how a client learns that a write took effect in spite of its timeout. */
-function revealedWrite(facts: Facts, view: KeyView, read: OpView): string {
+function revealedWrite(facts: Facts, read: OpView): string {
   const write = writeBefore(facts, read);
   if (write?.outcome !== 'timeout') return '';
-  const { versions, isAmbiguous } = madeBy(facts, view, write);
-  const isRead = !isAmbiguous && versions.some((one) => includes(facts, read.versions, one));
+  const isRead = read.versions.some((one) => hasMade(write, one));
   return isRead ? `So ${requestText(write)} took effect, although it timed out.` : '';
 }
 

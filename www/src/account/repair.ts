@@ -5,7 +5,6 @@ import { hasLeft, isolatedNodes } from '../engine/members';
 import type { KeyView, Version } from '../engine/types';
 import { markNode, nodeList, withVerb } from '../state/node-marks';
 import type { Gap, Outlook } from '../state/outlook/outlook';
-import { includes } from './copies';
 import type { Facts } from './facts';
 import { areSeparated, isReachable, replicasOf } from './reach';
 
@@ -63,7 +62,7 @@ export function repairToCome(
   );
   const [first] = open;
   if (!first) return [];
-  const isOne = open.every(({ version }) => includes(facts, [first.version], version));
+  const isOne = open.every(({ version }) => version.id === first.version.id);
   // To name one sibling would suggest that an empty replica has the other.
   const lacksAll = open.every(({ isEmpty }) => isEmpty) && facts.view?.alive[1] !== undefined;
   const some = isOne ? nameOf?.(first.version) : 'some versions';

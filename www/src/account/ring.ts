@@ -58,7 +58,7 @@ function topicOf(facts: Facts, outlook: Outlook, ring: RingOutlook): Sentences {
       : drainTexts(facts, replicas, change.node);
   // A node that has not heard the news sends nothing.
   if (isSpreading && change.informed.length === 0) return told(news);
-  return isSpreading
-    ? told([...news, count], [], change.node)
+  return isSpreading || ring.isAboutNews
+    ? told([...news, count], isSpreading ? [] : rest, change.node)
     : told([count, ...rest.slice(0, 1)], rest.slice(1), change.node);
 }

@@ -1,13 +1,28 @@
 /** Says what the visitor's node has meant for a request, if the account of the request does not. */
 
-import { isCrash, lastsAt, ROUNDING_MS } from '../engine/actions';
+import { isCrash, lastsAt, nodeOf, ROUNDING_MS } from '../engine/actions';
 import type { KeyView, OpView } from '../engine/types';
-import { markNode } from '../state/node-marks';
+import { faultOf } from '../state/faults';
+import { markNode, withVerb } from '../state/node-marks';
 import { duration } from '../state/text';
 import { type Facts, keyText } from './facts';
 import { hasHarmed } from './harm';
 import { requestText } from './outcome';
+import { unique } from './placement';
 import { replicasOf } from './reach';
+
+/** Names the lesson's own faults, so that their harm does not seem to be the visitor's. */
+export function plannedText({ planned = [] }: Facts): string {
+  const hits = planned.flatMap((one) => {
+    const phrase = faultOf(one)?.began;
+    return phrase && nodeOf(one) ? { node: nodeOf(one), phrase } : [];
+  });
+  const clauses = unique(hits.map(({ phrase }) => phrase)).map((phrase) => {
+    const nodes = hits.flatMap((hit) => (hit.phrase === phrase ? hit.node : []));
+    return withVerb(unique(nodes), phrase[0], phrase[1] ?? phrase[0]);
+  });
+  return clauses.length > 0 ? `As the lesson had planned, ${clauses.join(', and ')}.` : '';
+}
 
 /** Names what the scenario has done meanwhile, so that the visitor's move does not seem to be the cause. */
 export function scenarioTexts(facts: Facts): string[] {

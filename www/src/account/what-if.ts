@@ -1,5 +1,6 @@
 /** What a lesson says during a detour: in its panel, in the speaker's window and on a class's devices. */
 
+import { plannedFaults } from '../state/changes';
 import type { OpenDetour } from '../state/guide/state';
 import type { RunView } from '../state/run-store';
 import { markedAccountOf } from './account';
@@ -11,7 +12,9 @@ export function detourFacts(
 ): Facts | null {
   const { snap } = run;
   const request = snap?.ops.find(({ id }) => id === name);
-  return snap && factsOf(run, snap, { request, node, outlook, began_ms: moves[0]?.at_ms });
+  const began_ms = moves[0]?.at_ms;
+  const planned = plannedFaults(run.actions, began_ms ?? Infinity);
+  return snap && factsOf(run, snap, { request, node, outlook, began_ms, planned });
 }
 
 /** Returns the account once the consequences have ended, and until then what to watch. */

@@ -6,8 +6,9 @@ import type { KeyView, OpView, Version } from '../engine/types';
 import { acknowledgementsOf } from '../state/acknowledgements';
 import { faultOf } from '../state/faults';
 import { markNode, nodeList, withVerb } from '../state/node-marks';
-import { type Copies, copiesOf, holdersOf, includes, isSuperseded, madeBy, quoted } from './copies';
-import { type Facts, keyText, lossSince } from './facts';
+import { hasMade, includes } from '../state/versions';
+import { type Copies, copiesOf, holdersOf, isSuperseded, madeBy, quoted } from './copies';
+import { type Facts, keyText } from './facts';
 import { newestText } from './key';
 import {
   clientOf,
@@ -35,20 +36,20 @@ export function writeAccount(facts: Facts, view: KeyView, write: OpView): KeySen
     const retry = mayRetry ? `, so ${clientOf(write)} can safely ${retryText(facts, write)}` : '';
     return { subject: [], required: [failureText(facts, write), `It changed nothing${retry}.`] };
   }
-  const made = madeBy(facts, view, write);
-  const copies = copiesOf(facts, view, made.versions);
+  const made = madeBy(view, write);
+  const copies = copiesOf(facts, view, made);
   const isSaved = write.outcome === 'ok';
   const isNodeSpared = isSaved && isSpared(facts, view, write, copies);
   const heard = isSaved ? successText(facts, view, write, copies) : failureText(facts, write);
-  const about = { subject: made.versions, isNodeSpared };
-  const isReplaced = isSuperseded(facts, view, write, made);
-  if (made.versions.length === 0 && isSaved && !isReplaced && isLost(facts, write)) {
+  const about = { subject: made, isNodeSpared };
+  const isReplaced = isSuperseded(facts, view, write);
+  if (made.length === 0 && isSaved && !isReplaced && isLost(facts, write)) {
     const loss = `${subjectOf(write)} succeeded, but it is lost: no node stores it any more.`;
     const moral = 'An acknowledgement does not survive the loss of every copy.';
     const left = view.alive.length > 0 ? essential(newestText(facts, view)) : moral;
     return { subject: [], harm: [loss], required: [], optional: [left] };
   }
-  if (made.versions.length === 0) {
+  if (made.length === 0) {
     const fate = isReplaced ? ['Another write has superseded it.'] : absence(facts, write);
     return {
       ...about,
@@ -58,21 +59,20 @@ export function writeAccount(facts: Facts, view: KeyView, write: OpView): KeySen
   }
   const what = write.kind === 'delete' ? 'its tombstone' : 'it';
   const opening = { ok: '', pending: 'So far, ', timeout: 'Yet ' }[write.outcome];
-  const doubt = made.isAmbiguous ? ', unless that is an equal write’s copy' : '';
-  const stored = `${opening}${holdersText(facts, copies, what)}${doubt}`;
+  const stored = `${opening}${holdersText(facts, copies, what)}`;
   if (isReplaced)
     return { ...about, required: [heard, `${stored}, but another write has superseded it.`] };
   const required = [heard, `${stored}.`];
   if (write.outcome === 'pending') return { ...about, required };
-  const hasTwins = made.versions.length > 1 && !made.isAmbiguous;
-  const count = made.versions.length === 2 ? 'two' : made.versions.length;
+  const hasTwins = made.length > 1;
+  const count = made.length === 2 ? 'two' : made.length;
   const result = `made ${count} concurrent versions.`;
   const twins = hasTwins
     ? [[`It had ${count} coordinators, which ${result}`, `Its coordinators ${result}`]]
     : [];
   // That no replica can serve it matters more than how it came about.
   const isServed = copies.nodes.some((name) => isReachable(facts, name));
-  const others = siblingTexts(facts, view, made.versions);
+  const others = siblingTexts(facts, view, made);
   if (isSaved)
     return {
       ...about,
@@ -89,7 +89,7 @@ export function writeAccount(facts: Facts, view: KeyView, write: OpView): KeySen
   const isHidden = canBeRead(facts) && !holders.some((name) => isReachable(facts, name));
   const lesson = isHidden
     ? `${absenceText(facts, holders)}, so reads can miss it ${untilReturn(holders)}. Then it can appear, despite the timeout.`
-    : advice(facts, write, made.versions);
+    : advice(facts, write);
   const faults = furtherFaultTexts(facts, view, write, copies, isHidden ? holders : []);
   return { ...about, others, required: [...required, ...faults, lesson], optional: twins };
 }
@@ -126,7 +126,7 @@ function furtherFaultTexts(
 }
 
 const isLost = (facts: Facts, write: OpView): boolean =>
-  !facts.unreported?.length && lossSince(facts, write.started_ms) !== undefined;
+  !facts.unreported?.length && Boolean(facts.lost?.some((one) => hasMade(write, one)));
 
 /** Returns the latest successful read of a write's key that began after the write. */
 const readSince = ({ requests }: Facts, write: OpView): OpView | undefined =>
@@ -135,17 +135,16 @@ const readSince = ({ requests }: Facts, write: OpView): OpView | undefined =>
       key === write.key && kind === 'get' && outcome === 'ok' && started_ms > write.started_ms,
   );
 
-/** `own` are the stored versions that the write has made. */
-function advice(facts: Facts, write: OpView, own: readonly Version[] = []): string {
+function advice(facts: Facts, write: OpView): string {
   const read = readSince(facts, write);
   const meaning = 'The timeout means “unknown”';
-  if (!read && !canBeRead(facts)) return `${meaning}.`;
+  if (read ? !write.made : !canBeRead(facts)) return `${meaning}.`;
   if (!read)
     return `${meaning}: ${clientOf(write)} should read ${keyText(facts)} before trying again.`;
   const isShown =
     write.kind === 'delete'
       ? read.versions.every(({ deleted }) => deleted)
-      : own.some((one) => includes(facts, read.versions, one));
+      : read.versions.some((one) => hasMade(write, one));
   return `${meaning}, and ${requestText(read)} ${isShown ? 'showed that it took effect' : 'did not find it'}.`;
 }
 
@@ -168,14 +167,14 @@ function unsyncedText(facts: Facts, write: OpView, copies: Copies): string {
 
 /** Names those who store a sibling of the write, which a retry after a timeout can leave behind. */
 function siblingTexts(facts: Facts, view: KeyView, own: readonly Version[]): string[] | undefined {
-  const others = view.alive.filter((one) => !includes(facts, own, one));
+  const others = view.alive.filter((one) => !includes(own, one));
   const holders = holdersOf(copiesOf(facts, view, others));
   const [other, more] = others;
   if (!other || holders.length === 0) return undefined;
   const isEqual = own.some(({ value }) => value === other.value);
   const version = isEqual
     ? 'a concurrent version with the same value'
-    : `the concurrent version ${quoted(other.value)}`;
+    : `the concurrent version ${quoted(facts, other.value)}`;
   const one = other.deleted ? 'a concurrent tombstone' : version;
   const fact = `${withVerb(holders, 'has', 'have')} ${more ? 'concurrent versions' : one}`;
   return [`${fact}, so ${keyText(facts)} has siblings.`, `${fact}.`];
@@ -230,6 +229,8 @@ function isSpared(facts: Facts, view: KeyView, write: OpView, copies: Copies): b
 function absence(facts: Facts, write: OpView): string[] {
   const { unreported = [], snap } = facts;
   const next = write.outcome === 'timeout' ? [advice(facts, write)] : [];
+  if (write.outcome !== 'ok' && !write.made)
+    return ['The nodes have not reported what became of it.', ...next];
   if (unreported.length > 0) {
     const silent = withVerb(unreported, 'has', 'have');
     return [`No node has reported a copy, but ${silent} not reported since.`, ...next];

@@ -9,8 +9,8 @@ import { Cart } from './cart';
 import { workOf } from './narrator';
 import { requestOf } from './narrator-live';
 
-const version = (value: string, counter = 1) => ({ value, clock: { A: counter } });
-const DELETED = { deleted: true, clock: { A: 9 } };
+const version = (value: string, id = value) => ({ id, value, clock: {} });
+const DELETED = { id: 'tombstone', deleted: true, clock: { A: 9 } };
 const op = (client: string, kind: string, started_ms: number, value = '', more = {}) =>
   ({
     client,
@@ -54,11 +54,12 @@ test.each([
   ['nothing is left', [EGGS, MILK], [], true],
   ['only her earlier write is left', [EGGS, MILK], [version('milk')], true],
   [
-    'she has written the same again',
-    [op('Ann', 'put', 20, 'milk'), MILK],
-    [version('milk')],
-    false,
+    'only her earlier write of the same value is left',
+    [EGGS, op('Ann', 'put', 10, '', { versions: [version('eggs', 'earlier')] })],
+    [version('eggs', 'earlier')],
+    true,
   ],
+  ['it is stored', [EGGS, MILK], [version('eggs')], false],
   ['her later write failed', [{ ...EGGS, outcome: 'timeout' }, MILK], [version('milk')], false],
   ['Bob may have replaced it', [op('Bob', 'put', 30), EGGS, MILK], [version('milk')], false],
   ['Bob wrote before her', [EGGS, op('Bob', 'put', 15), MILK], [version('milk')], true],
@@ -69,15 +70,14 @@ test.each([
   expect(cartWith(ops as OpView[], alive).missingWrite).toBe(isMissing ? EGGS : undefined);
 });
 
-test('Ann has seen the same values in any order, as far as a node reports them', () => {
-  const long = 'x'.repeat(40);
-  const read = op('Ann', 'get', 1, '', { versions: [version('a'), version(`${long}y`), DELETED] });
-  expect(cartWith([read], [version(long), version('a')]).isSeen).toBe(true);
-  expect(cartWith([read], [version(long)]).isSeen).toBe(false);
+test('Ann has seen the same versions in any order, but not another with the same value', () => {
+  const read = op('Ann', 'get', 1, '', { versions: [version('a'), version('b'), DELETED] });
+  expect(cartWith([read], [version('b'), version('a')]).isSeen).toBe(true);
+  expect(cartWith([read], [version('a'), version('b', 'other')]).isSeen).toBe(false);
 });
 
 test('a node is current with all newest versions as a replica, and available only while it is up', () => {
-  const [one, two] = [version('a', 1), version('b', 2)];
+  const [one, two] = [version('a'), version('b')];
   const holders = [
     { node: 0, kind: 'replica', versions: [one] },
     { node: 1, kind: 'replica', versions: [one, two] },

@@ -7,23 +7,22 @@ import type { KeyView, OpView, Version } from '../engine/types';
 import { CART } from '../state/content/scenarios';
 import { isInFlight } from '../state/in-flight';
 import type { RunView } from '../state/run-store';
-import { merged, valueText } from '../state/text';
-import { nameOf } from '../state/versions';
+import { merged } from '../state/text';
+import { includes, makerOf } from '../state/versions';
 import type { Action } from './statements';
 
 export const ANN = 'Ann';
 export const BOB = 'Bob';
 const ITEMS = ['milk', 'eggs', 'jam', 'tea', 'rice', 'figs'];
-/** A real node reports only the beginning of a long value. */
-const COMPARED_CHARS = 40;
 
-const valuesOf = (versions: readonly Version[]): string[] =>
+/** Returns a text that is equal for the same versions. A client never receives a tombstone. */
+const idsOf = (versions: readonly Version[]): string =>
   versions
-    .filter(({ deleted }) => !deleted)
-    .map(({ value }) => valueText(value).slice(0, COMPARED_CHARS))
-    .sort();
+    .flatMap(({ id, deleted }) => (deleted ? [] : id))
+    .sort()
+    .join();
 
-export const itemsIn = (versions: readonly Version[] = []): string[] =>
+export const itemsIn = (versions: readonly Pick<Version, 'value' | 'deleted'>[] = []): string[] =>
   merged(versions).split(', ').filter(Boolean);
 
 /** Returns an item that is neither in a cart nor among `others`. */
@@ -99,8 +98,7 @@ export class Cart {
   isCurrent = (name: string): boolean => {
     const node = this.#run.nodeIndex(name);
     const copy = this.view?.holders.find((one) => one.node === node && one.kind === 'replica');
-    const stored = copy?.versions.map(nameOf) ?? [];
-    return this.newest.every((version) => stored.includes(nameOf(version)));
+    return this.newest.every((version) => includes(copy?.versions ?? [], version));
   };
 
   /** Whether any running node has a replica or a hinted replica. */
@@ -114,9 +112,9 @@ export class Cart {
     return this.own.find(({ outcome }) => outcome === 'ok');
   }
 
-  /** Whether the newest values are those that Ann last wrote or read. */
+  /** Whether the newest versions are those that Ann last wrote or read. */
   get isSeen(): boolean {
-    return valuesOf(this.newest).join('\n') === valuesOf(this.seen?.versions ?? []).join('\n');
+    return idsOf(this.newest) === idsOf(this.seen?.versions ?? []);
   }
 
   /** The page's latest write of the cart. A killed node reports none. */
@@ -144,14 +142,7 @@ export class Cart {
     const isFollowed = this.shown.some(
       (op) => maySupersede(op) && op.client !== ANN && op.started_ms > (last?.started_ms ?? 0),
     );
-    if (!last || isFollowed || this.newest.some(({ deleted }) => deleted)) return undefined;
-    const older = new Set(earlier.flatMap(({ versions }) => valuesOf(versions)));
-    for (const value of valuesOf(last.versions)) older.delete(value);
-    // A later write of hers can be stored although it failed, and can repeat an old value.
-    for (const { value } of this.own.slice(0, this.own.indexOf(last))) {
-      if (value !== undefined) older.delete(valueText(value).slice(0, COMPARED_CHARS));
-    }
-    return valuesOf(this.newest).every((value) => older.has(value)) ? last : undefined;
+    return !isFollowed && this.newest.every((one) => makerOf(one, earlier)) ? last : undefined;
   }
 
   /** Returns the first of these nodes that is a replica, else the first. */

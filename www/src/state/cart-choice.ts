@@ -6,7 +6,6 @@ import type { App } from './app';
 import { CART } from './content/scenarios';
 import type { RunView } from './run-store';
 import { isShop } from './shop/scenario';
-import { nameOf } from './versions';
 
 type Deps = Pick<App, 'run' | 'ui'>;
 
@@ -67,9 +66,12 @@ export function affectedCarts(run: RunView): Map<string, number> {
 function differingKeys({ nodes }: WorldState): Set<string> {
   const [stored, differing] = [new Map<string, string>(), new Set<string>()];
   for (const [key, versions] of Object.values(nodes).flatMap(({ keys }) => Object.entries(keys))) {
-    const names = versions.map(nameOf).sort().join();
-    if ((stored.get(key) ?? names) !== names) differing.add(key);
-    stored.set(key, names);
+    const ids = versions
+      .map(({ id }) => id)
+      .sort()
+      .join();
+    if ((stored.get(key) ?? ids) !== ids) differing.add(key);
+    stored.set(key, ids);
   }
   return differing;
 }

@@ -42,6 +42,12 @@ export function changesOf(actions: readonly RunAction[], moves: readonly ScriptE
   return changes.sort((one, other) => one.at_ms - other.at_ms);
 }
 
+/** Returns the faults that the scenario itself has caused after a time. */
+export const plannedFaults = (actions: readonly RunAction[], ms: number): RunAction[] =>
+  withoutRepetitions(actions).filter(
+    (one) => !one.is_own && one.from_ms > ms && (one.fault || isCrash(one)),
+  );
+
 /** Returns the visitor's faults that last at a time. */
 export const lastingFaults = (changes: readonly Change[], ms: number): RunAction[] =>
   changes.flatMap(({ action, is }) => (is === 'fault' && lastsAt(action, ms) ? action : []));

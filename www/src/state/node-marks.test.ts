@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { markedError, markNode, plainText, splitAtNodes, withVerb } from './node-marks';
+import { markNode, plainText, splitAtNodes, withVerb } from './node-marks';
 
 const nodesIn = (text: string): string[] => splitAtNodes(text).filter((_, at) => at % 2 === 1);
 
@@ -16,13 +16,4 @@ test('a value that imitates a mark stays text', () => {
     expect(nodesIn(text)).toEqual(['A']);
     expect(plainText(text)).toBe(`A stores ${value}.`);
   }
-});
-
-test.each([
-  ['node A is down', 'A', ['A']],
-  ['A did not respond in time', 'A', ['A']],
-  ['node AB is down', 'A', []],
-])('in the error "%s" of a request through %s, the nodes are %j', (error, via, nodes) => {
-  const text = markedError(error, via);
-  expect([nodesIn(text), plainText(text)]).toEqual([nodes, error]);
 });

@@ -20,13 +20,6 @@ export const nodeList = (names: readonly string[]): string => listOf(names.map(m
 export const withVerb = (names: readonly string[], one: string, many: string): string =>
   `${nodeList(names)} ${names.length > 1 ? many : one}`;
 
-/** The engine's errors name only the node that the client has contacted, and begin with it. */
-export function markedError(error: string, via?: string | null): string {
-  const opening = ['', 'node '].find((word) => via && error.startsWith(`${word}${via} `));
-  if (!via || opening === undefined) return error;
-  return opening + markNode(via) + error.slice(opening.length + via.length);
-}
-
 /** Splits a sentence into text and names, in turns. The names have the odd indices. */
 export const splitAtNodes = (text: string): string[] => text.split(MARK);
 

@@ -28,8 +28,8 @@ const REASON_CHARS_MAX = 160;
 /** Shortens an error so that it can end a sentence. */
 export const reasonOf = (text = ''): string => shortened(text.replace(/\.$/, ''), REASON_CHARS_MAX);
 
-/** Whether a request's error only says that the client has heard nothing from the node it contacted. */
-export const isSilence = (error = ''): boolean => error.endsWith(' did not respond in time');
+/** The shop stores a cart's items without spaces. People read them with spaces. */
+export const cartText = (value: string): string => value.replaceAll(/,(?=\S)/g, ', ');
 
 export const clockText = (clock: Clock): string =>
   Object.entries(clock)
@@ -57,7 +57,7 @@ export function bytes(n: number): string {
 }
 
 /** What a shopper's cart would do with siblings: every item that any of them holds, once. */
-export function merged(versions: readonly Version[]): string {
+export function merged(versions: readonly Pick<Version, 'value' | 'deleted'>[]): string {
   const living = versions.filter((version) => !version.deleted);
   // A comma between digits, as in "1,5 kg", belongs to its item.
   const items = living.flatMap((v) => valueText(v.value).match(/(?:\d,(?=\d)|[^,])+/g) ?? []);

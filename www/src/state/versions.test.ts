@@ -2,7 +2,11 @@ import { expect, test } from 'vitest';
 import type { KeyView, OpView, Version } from '../engine/types';
 import { history, makerOf } from './versions';
 
-const version = (value: string, clock: Record<string, number>): Version => ({ value, clock });
+const version = (value: string, clock: Record<string, number>): Version => ({
+  id: value,
+  value,
+  clock,
+});
 const MILK = version('milk', { A: 1 });
 const JAM = version('milk, jam', { A: 2 });
 const TEA = version('milk, tea', { A: 1, B: 1 });
@@ -14,8 +18,10 @@ test('a version is known by the put that made it', () => {
   expect(makerOf(TEA, [put('p3', TEA), put('p1', MILK)])?.id).toBe('p3');
 });
 
-test('where siblings share a clock, their values tell them apart', () => {
-  expect(makerOf(JAM, [put('p3', version('tea', { A: 2 })), put('p2', JAM)])?.id).toBe('p2');
+test('a put that timed out is known by its version, and not by its value and clock', () => {
+  const twin = put('p3', { ...JAM, id: 'other' });
+  const timedOut = { ...put('p2', JAM), versions: [], made: [JAM.id] };
+  expect(makerOf(JAM, [twin, timedOut])?.id).toBe('p2');
 });
 
 test('the history keeps the newest superseded writes in their groups', () => {

@@ -1,19 +1,20 @@
 /** Connects versions with the operations that wrote them. The engine compares their clocks. */
 
 import type { KeyView, OpView, Version } from '../engine/types';
-import { clockText, valueText } from './text';
 
 /** How versions are held against each other; the paper's is the first. */
 export type Versioning = 'vector-clock' | 'record-clock' | 'dotted' | 'last-write-wins';
 
-/** Siblings may share a clock: then what they say tells them apart. */
-export const nameOf = (version: Version): string =>
-  `${clockText(version.clock)} ${version.deleted ?? false} ${valueText(version.value)}`;
-const same = (a: Version, b: Version): boolean => nameOf(a) === nameOf(b);
+export const includes = (versions: readonly Version[], { id }: Pick<Version, 'id'>): boolean =>
+  versions.some((one) => one.id === id);
+
+/** Whether a write has made a version. A real node may name that only in its acknowledgement. */
+export const hasMade = (write: OpView, version: Pick<Version, 'id'>): boolean =>
+  write.kind !== 'get' && (write.made?.includes(version.id) || includes(write.versions, version));
 
 /** The put or delete that made a version, when it is among the newest requests. */
 export const makerOf = (version: Version, ops: readonly OpView[]): OpView | undefined =>
-  ops.find((op) => op.kind !== 'get' && op.versions.some((made) => same(made, version)));
+  ops.find((op) => hasMade(op, version));
 
 export interface Covered {
   version: Version;
@@ -40,5 +41,5 @@ export function wasDeleted(requests: readonly OpView[], key: string, version?: V
   const deletes = ops.filter(({ kind }) => kind === 'delete');
   const seen = ops.filter(({ id }) => deletes.some(({ context }) => context === id));
   if (!version || version.deleted) return false;
-  return seen.some(({ versions }) => versions.some((one) => nameOf(one) === nameOf(version)));
+  return seen.some(({ versions }) => includes(versions, version));
 }

@@ -5,6 +5,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { OpView, Version } from '../engine/types';
 import { clockText, valueText } from '../state/text';
 import { type Covered, makerOf, type Versioning } from '../state/versions';
+import { actorLine } from './actor-note';
 import { sign } from './sign';
 
 const BAR_PX = 26;
@@ -59,7 +60,7 @@ export function cards(
           ${names.map((actor) => column(version, beside, actor, top))}</div>
         ${note ? html`<div class="cf">${note}</div>` : nothing}</div>`;
     })}
-  </div>`;
+  </div>${actorLine(versions)}`;
 }
 
 /** What was there before: a line each, struck through, with an arrow to what covers it. */

@@ -1,7 +1,7 @@
 /** Accounts after several moves, where a sentence that was true earlier has become false. */
 
 import { expect, test, vi } from 'vitest';
-import { kill, playing } from './detour.test-support';
+import { isolate, kill, playing } from './detour.test-support';
 
 vi.stubGlobal('dynamoAnimations', 'hold');
 
@@ -90,4 +90,26 @@ test('with W = 3 and exactly R nodes left, only writes are said to fail', async 
   expect(await act(kill('C'))).toMatch(
     /^Writes now fail: they need 3 nodes, and can reach only 2\./,
   );
+});
+
+test.each([
+  [3, 3, isolate('A')],
+  [8, 1, kill('B')],
+  [16, 3, kill('F')],
+])('in %i.%i, a fault that changes nothing does not answer the open question', async (...place) => {
+  const [lesson, step, fault] = place;
+  const { act, guide } = await playing(lesson, step);
+  expect(guide.phase).toBe('asked');
+  expect(await act(fault)).not.toMatch(/returned|lost|planned/);
+});
+
+test('a fault of the lesson’s own is named as such', async () => {
+  const { act } = await playing(3, 3, 23_600);
+  expect(await act(isolate('A'))).toMatch(/^As the lesson had planned, D lost its disk\./);
+});
+
+test('in a picture of gossip, the account is about the news, and the picture stays', async () => {
+  const { act, run, ui } = await playing(1, 9);
+  expect(await act(kill('A'))).toMatch(/^A is down\. Every running node knows that G has joined\./);
+  expect(run.nodeName(ui.selection.node)).toBe('G');
 });

@@ -160,6 +160,21 @@ test('the result agrees with the counts of requests, and with what the new nodes
   expect(headline(situation()).word).toBe('Recovered');
 });
 
+test('the joins of one rush are given the moves of all their rounds', async () => {
+  const { app, play } = await pausedShop();
+  const [{ run }, situation] = [app, () => situationOf(app.run)];
+  await play(1000, traffic(RUSH));
+  let moved = 0;
+  for (const nodes of ['MNO', 'PQR']) {
+    await play(12_000, ...growth(situation()).commands);
+    moved += [...nodes].flatMap((node) => Object.keys(run.snap.state.nodes[node].keys)).length;
+  }
+  const steps = incidentSteps(situation(), run.snap.news);
+  expect(steps.flatMap((it) => [it.title, ...it.details])).toEqual(
+    expect.arrayContaining(['M to R joined', `${moved} replicas moved`]),
+  );
+});
+
 test('nodes are added beside the fullest, removed, added again, and replayed', async () => {
   const { app, play } = await pausedShop();
   const zones = () => situationOf(app.run).zones.map(({ nodes }) => nodes);

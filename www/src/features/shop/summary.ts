@@ -23,10 +23,10 @@ function ofRush({ report, actions }: ShopSituation): Summary {
       `${percent({ part: served, whole: asked })} by ${count(nodes, 'node')}`,
   );
   const joins = actions.filter(({ kind }) => kind === 'join').length;
-  const { moved = 0, replicas = 0 } = report.rebalancing ?? {};
+  const { moved = 0, moved_earlier = 0, replicas = 0 } = report.rebalancing ?? {};
   return {
     title: 'More machines serve more of a rush, and most data stays where it is.',
-    text: `Requests served: ${served.join(', ')}. The ${count(joins, 'join')} moved ${moved} of ${count(replicas, 'replica')}.`,
+    text: `Requests served: ${served.join(', ')}. The ${count(joins, 'join')} moved ${moved_earlier + moved} of ${count(replicas, 'replica')}.`,
   };
 }
 

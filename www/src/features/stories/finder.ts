@@ -11,7 +11,6 @@ import {
   handoffStory,
   healthyStory,
   hintStory,
-  isVersionOf,
   stateStory,
 } from './key-stories';
 import { mergeStory } from './merge-story';
@@ -270,7 +269,8 @@ export class Finder {
       write &&
       request?.lacks.find(
         (one) =>
-          isVersionOf(facts, one, write) && facts.holdersOf(one, endOf(request)).length === 0,
+          facts.trace.versions[one]?.id === write.id &&
+          facts.holdersOf(one, endOf(request)).length === 0,
       );
     const isAfterLoss = write && lostVersion(first, first.trace.requests.find(isIt)) !== undefined;
     const loss = isAfterLoss && (await this.#ofLoss(write, (facts) => destruction(facts, write)));

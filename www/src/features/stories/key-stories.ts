@@ -23,27 +23,10 @@ export interface Hint {
   key: string;
 }
 
-/** A trace has only the beginning of a long value. */
-const COMPARED = 100;
-
-export function isVersionOf({ trace }: Facts, version: number, { value }: LostWrite): boolean {
-  const own = trace.versions[version]?.value;
-  if (value === null || own === null) return value === own;
-  return typeof value !== 'string' || own?.slice(0, COMPARED) === value.slice(0, COMPARED);
-}
-
-/** Returns the version of a lost write: among those with its value, the one that vanished last. */
-function versionOf(
-  facts: Facts,
-  write: LostWrite,
-  isGone: (version: number) => boolean,
-): number | undefined {
-  const vanished = (version: number) =>
-    facts.endings((all) => all.includes(version), write.at_ms).at(-1)?.at_ms ?? 0;
-  const all = [...facts.trace.versions.keys()].filter(
-    (one) => isVersionOf(facts, one, write) && isGone(one),
-  );
-  return all.sort((one, other) => vanished(one) - vanished(other)).at(-1) ?? facts.need(Infinity);
+/** Returns the number of a lost write's version. The trace must begin while that was stored. */
+function versionOf(facts: Facts, write: LostWrite): number | undefined {
+  const version = facts.trace.versions.findIndex(({ id }) => id === write.id);
+  return version < 0 ? facts.need(Infinity) : version;
 }
 
 function lossOf(facts: Facts, version: number, at_ms: number): Account {
@@ -55,10 +38,7 @@ function lossOf(facts: Facts, version: number, at_ms: number): Account {
 
 /** Tells how crashes have destroyed all copies of a write. */
 export function destruction(facts: Facts, write: LostWrite): Account | null {
-  const isGone = (one: number) => facts.holdersOf(one, write.at_ms).length === 0;
-  const version =
-    facts.trace.due.findLast((one) => isGone(one) && isVersionOf(facts, one, write)) ??
-    versionOf(facts, write, isGone);
+  const version = versionOf(facts, write);
   return version === undefined ? null : lossOf(facts, version, write.at_ms);
 }
 
@@ -78,7 +58,7 @@ export function discardedWrite(facts: Facts, write: LostWrite): Story | null {
   const { contents, person } = wordsOf(facts);
   const { at_ms } = write;
   const stored = facts.copiesAt(at_ms).flatMap(({ versions }) => versions);
-  const version = versionOf(facts, write, (one) => !stored.includes(one));
+  const version = versionOf(facts, write);
   if (version === undefined) return null;
   const last = facts.endings((all) => all.includes(version), at_ms).at(-1);
   const winner = [...(last?.versions ?? []), ...stored].find((one) => facts.has([one], version));

@@ -36,48 +36,30 @@ export interface AccountQuery {
 
 type Stored = Pick<KeyView, 'key' | 'holders'>;
 
-type Answers = [
-  unknown,
-  OpView[],
-  unknown,
-  OpView[],
-  KeyView,
-  Ring,
-  WorldState,
-  RunAction[],
-  HealthReport,
-];
+type Answers = [unknown, OpView[], KeyView, Ring, WorldState, RunAction[], HealthReport];
 
 /** A trace has only the beginning of a long value, so a stored version stands in for its own. */
 function versionOf({ trace }: Facts, view: Stored, number: number): Version[] {
   const traced = trace.versions[number];
   if (!traced) return [];
-  const { value, clock } = traced;
-  if (value === null) return [{ deleted: true, clock }];
-  const candidates = view.holders
-    .flatMap(({ versions }) => versions)
-    .filter((one) => JSON.stringify(one.clock) === JSON.stringify(clock));
-  const isIt = (one: Version) => typeof one.value !== 'string' || one.value.startsWith(value);
-  const exact = candidates.find((one) => one.value === value);
-  return [exact ?? candidates.find((one) => !one.deleted && isIt(one)) ?? { value, clock }];
+  const { id, value, clock } = traced;
+  const stored = view.holders.flatMap(({ versions }) => versions).find((one) => one.id === id);
+  return [stored ?? (value === null ? { id, deleted: true, clock } : { id, value, clock })];
 }
 
-/** `failed` has the engine's own views of the latest failures, which tell a refusal from a timeout. */
-function viewOf(facts: Facts, view: Stored, request: TracedRequest, failed: OpView[]): OpView {
-  const { names, timeout_ms } = facts.moment;
+/** `scripted` has the engine's own views of the requests that have names. */
+function viewOf(facts: Facts, view: Stored, request: TracedRequest, scripted: OpView[]): OpView {
+  const { names } = facts.moment;
   const { op, name, is_read, value, via, coordinator, started_ms, finished_ms, need } = request;
   const kind = is_read ? 'get' : value === null ? 'delete' : 'put';
-  const isIt = (one: OpView) =>
-    one.key === view.key && one.kind === kind && one.started_ms === started_ms;
   const answers = request.calls.flatMap(({ node, fallback_for, answered_ms }) =>
     answered_ms === null
       ? []
       : { node: names[node] ?? '', stands_in_for: names[fallback_for ?? -1], at_ms: answered_ms },
   );
   const hasFailed = request.outcome === 'failed';
-  // Among many failures, the engine may have listed only later ones.
-  const isRefused = coordinator === null && endOf(request) < started_ms + timeout_ms / 2;
-  const failure = isRefused ? 'refused' : 'timeout';
+  const failure = request.is_refused ? 'refused' : 'timeout';
+  const versions = request.versions.flatMap((one) => versionOf(facts, view, one));
   return {
     id: name ?? `${op}`,
     kind,
@@ -89,12 +71,14 @@ function viewOf(facts: Facts, view: Stored, request: TracedRequest, failed: OpVi
     latency_ms: finished_ms === null ? undefined : finished_ms - started_ms,
     outcome: finished_ms === null ? 'pending' : hasFailed ? failure : 'ok',
     error: request.error || undefined,
+    is_unanswered: request.is_unanswered,
     need,
     got: answers.length,
     answers,
-    versions: hasFailed ? [] : request.versions.flatMap((one) => versionOf(facts, view, one)),
+    versions: hasFailed ? [] : versions,
+    made: is_read ? undefined : versions.map(({ id }) => id),
     stale: request.lacks.length > 0,
-    ...failed.find(isIt),
+    ...scripted.find(({ id }) => id === name),
     client: request.client ?? `The ${wordsOf(facts).person}`,
   };
 }
@@ -121,10 +105,7 @@ export async function tracedAccount(
   { at_ms, request, node, outlook, began_ms, returned = [] }: AccountQuery,
 ): Promise<Sentences> {
   const { trace, moment } = facts;
-  const ended_ms = request?.outcome === 'failed' ? endOf(request) : at_ms;
   const questions: TrialQuestion[] = [
-    ['seek', ended_ms],
-    ['failedLoadOps'],
     ['seek', at_ms],
     ['ops'],
     ['key', trace.key],
@@ -133,10 +114,9 @@ export async function tracedAccount(
     ['actions'],
     ['healthReport'],
   ];
-  const answers = await session.ask('peek', { from_ms: ended_ms, questions });
-  const [, failed, , ops, view, ring, state, actions, health] = answers as Answers;
-  const own = request && viewOf(facts, view, request, [...ops, ...failed]);
-  const others = [...trace.versions.keys()].filter((one) => !request?.versions.includes(one));
+  const answers = await session.ask('peek', { from_ms: at_ms, questions });
+  const [, ops, view, ring, state, actions, health] = answers as Answers;
+  const own = request && viewOf(facts, view, request, ops);
   // The writes, newest first, tell who has made a version, and who has acknowledged it.
   const writes = trace.requests.filter(
     (one) => !one.is_read && one !== request && one.outcome !== 'failed' && endOf(one) <= at_ms,
@@ -162,8 +142,7 @@ export async function tracedAccount(
     harm: items.length > 0 ? [...harm, back] : harm,
   });
   if (!request || !own) return withItems(sentencesOf({ ...ofKey, node }));
-  const earlier = others.flatMap((one) => versionOf(facts, view, one));
-  const account = sentencesOf({ ...known, node, request: own, requests: [own], earlier });
+  const account = sentencesOf({ ...known, node, request: own, requests: [own] });
   if (!isOvertaken(facts, request, at_ms)) return withItems(account);
   const { required, ...rest } = sentencesOf(ofKey);
   const sequel = own.stale ? 'That was stale, and a write has followed.' : 'A write has followed.';

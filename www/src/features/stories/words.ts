@@ -5,7 +5,7 @@ import type { TracedRequest } from '../../engine/types';
 import { FAULTS, type FaultKind, isFault, type Phrase } from '../../state/faults';
 import { markNode } from '../../state/node-marks';
 import { isShopCart } from '../../state/shop/scenario';
-import { shortened } from '../../state/text';
+import { cartText, shortened } from '../../state/text';
 import { elapsed } from '../../ui/shop/health-words';
 import type { Cause, CauseKind } from './actions';
 import { distinct, type Facts, itemsIn } from './facts';
@@ -65,7 +65,7 @@ export function wordsOf(facts: Facts): Words {
   const quoted = (value: string | null = null): string => {
     if (value === null) return 'a tombstone';
     if (value === '') return isCart ? 'an empty cart' : 'an empty value';
-    return `“${shortened(value.replaceAll(/,(?=\S)/g, isCart ? ', ' : ','), 50)}”`;
+    return `“${shortened(isCart ? cartText(value) : value, 50)}”`;
   };
   const purpose = (request: TracedRequest): string => {
     if (request.is_read) return `reads ${key}`;

@@ -5,7 +5,6 @@ import type { Version } from '../../engine/types';
 import type { App } from '../../state/app';
 import { BY_NUMBER } from '../../state/cart-choice';
 import { clockText, valueText } from '../../state/text';
-import { nameOf } from '../../state/versions';
 import { listOf, ROWS_MAX, table } from '../../ui/table';
 
 type Deps = Pick<App, 'run' | 'ui'>;
@@ -40,10 +39,9 @@ function rowsOf(app: Deps, key: string): unknown[][] {
   const hints: string[] = [];
   for (const [holder, node] of Object.entries(app.run.snap?.state.nodes ?? {})) {
     for (const version of node.keys[key] ?? []) {
-      const name = nameOf(version);
-      const one = held.get(name) ?? { version, by: [] };
+      const one = held.get(version.id) ?? { version, by: [] };
       one.by.push(holder);
-      held.set(name, one);
+      held.set(version.id, one);
     }
     for (const hint of node.hints) if (hint.key === key) hints.push(`${holder} for ${hint.for}`);
   }

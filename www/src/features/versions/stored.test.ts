@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import type { KeyView, Lineage } from '../../engine/types';
 import { pausedShop } from '../../state/paused-shop.test-support';
 import { HALVES, kill, STOP } from '../../state/shop.test-support';
-import { descendsFrom, nameOf } from '../../state/versions';
+import { descendsFrom } from '../../state/versions';
 import { withStored } from './stored';
 
 test('each stored version has one card, which is current exactly if the engine says so', async () => {
@@ -20,8 +20,8 @@ test('each stored version has one card, which is current exactly if the engine s
       const current = cards.filter(
         (card, at) => card.holders.length && !card.isSuperseded && !covered.includes(at),
       );
-      expect(current.map(({ version }) => nameOf(version[0])).sort()).toEqual(
-        view.alive.map(nameOf).sort(),
+      expect(current.map(({ version }) => version[0].id).sort()).toEqual(
+        view.alive.map(({ id }) => id).sort(),
       );
       expect(cards.flatMap(({ holders }) => holders)).toHaveLength(
         view.holders.flatMap(({ versions }) => versions).length,

@@ -1,29 +1,25 @@
 /** Completes a key's version graph with the stored versions whose writes the engine has forgotten. */
 
-import type { KeyView, LineageEntry, Version } from '../../engine/types';
-import { descendsFrom, nameOf } from '../../state/versions';
+import type { KeyView, LineageEntry } from '../../engine/types';
+import { descendsFrom, includes } from '../../state/versions';
 
 /** Of a forgotten write, only the version and its holders are known. */
 export type Card = Pick<LineageEntry, 'version' | 'covers' | 'holders'> &
   Partial<LineageEntry> & { isSuperseded?: boolean };
 
 export function withStored(made: readonly LineageEntry[], { holders, alive }: KeyView): Card[] {
-  const has = (versions: readonly Version[], one: Version) =>
-    versions.map(nameOf).includes(nameOf(one));
-  const stored = new Map(
-    holders.flatMap(({ versions }) => versions.map((one) => [nameOf(one), one])),
-  );
-  for (const { version } of made) stored.delete(nameOf(version[0]));
+  const stored = new Map(holders.flatMap(({ versions }) => versions.map((one) => [one.id, one])));
+  for (const { version } of made) stored.delete(version[0].id);
   const added = [...stored.values()].map(
     (version): Card => ({
       version: [version],
       covers: [],
       holders: holders
-        .filter(({ versions }) => has(versions, version))
+        .filter(({ versions }) => includes(versions, version))
         .map(({ node, place = null, hint_for = null }) => ({ node, place, hint_for })),
     }),
   );
-  const isAlive = ({ version }: Card) => has(alive, version[0]);
+  const isAlive = ({ version }: Card) => includes(alive, version[0]);
   const older = added.filter((card) => !isAlive(card));
   const known = made.map((one) => ({ ...one, covers: one.covers.map((i) => i + older.length) }));
   const cards: Card[] = [...older, ...known, ...added.filter(isAlive)];

@@ -14,6 +14,7 @@ import { isOfWorkload } from '../../state/request-names';
 import { isShop } from '../../state/shop/scenario';
 import { hasWorkload } from '../../state/shop/traffic';
 import { clockText, count, merged, seconds } from '../../state/text';
+import { actorNote } from '../../ui/actor-note';
 import { clockColumns, content } from '../../ui/cards';
 import { cartBarStyles, withCartBar } from '../../ui/shop/cart-bar';
 import { Still } from '../../ui/shop/still';
@@ -142,7 +143,7 @@ class Versions implements View {
     const key = this.#app.run.keyName(this.#key);
     const view = html`<section class="lineage" aria-label="Versions of ${key}">
       <div class="lead"><p>Versions of <code>${key}</code>. <span class="long">An arrow goes
-        from a version to the one that supersedes it.</span> ${
+        from a version to the one that supersedes it. ${actorNote(made.map(({ version }) => version[0]))}</span> ${
           hidden ? html`<b>${count(hidden, 'older version')}</b> not drawn.` : nothing
         }</p>
         ${

@@ -71,6 +71,8 @@ export type Belief = Pick<Learning, 'node' | 'kind' | 'at_ms'> & Partial<Pick<Le
 
 export interface RingOutlook {
   change?: MembershipChange;
+  /** Whether the picture follows the news of that change, and not the keys that it moves. */
+  isAboutNews: boolean;
   /** Set if the node of that change, a join, was asked to leave too early. */
   isRemovalIgnored: boolean;
   /** How the others have noticed the fault of the visitor's node, or its end: one entry for each. */

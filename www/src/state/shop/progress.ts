@@ -52,7 +52,8 @@ export function workOf(
   const moving = ended_ms === null ? health.outstanding.moving : 0;
   const work: Progress[] = [];
   if (transferred + moving > 0) {
-    const { moved: done = transferred, waiting = 0 } = rebalancing ?? {};
+    const { moved = transferred, moved_earlier = 0, waiting = 0 } = rebalancing ?? {};
+    const done = moved_earlier + moved;
     work.push({ kind: 'transfer', done, total: rebalancing || !moving ? done + waiting : null });
   }
   const hints = hintsFor(report, isTarget);

@@ -7,6 +7,7 @@ import { isFirstMinute } from '../../state/layout';
 import type { RunView } from '../../state/run-store';
 import { isShop } from '../../state/shop/scenario';
 import type { Spotlight } from '../../state/ui-state';
+import { hasMade } from '../../state/versions';
 import { SMALL_RING, tintOf } from '../tint';
 import { drawClientEdge, drawCount, drawEdge, drawQuorum, edgeCurve, onRingOf } from './activity';
 import { clientSpots, isCutOff, seated, sideSpots, withNode, zoneSpots } from './clients';
@@ -168,7 +169,7 @@ function requestEdges(run: RunView, g: Geometry, op: OpView): SVGTemplateResult[
 function lastHintEdges(run: RunView, g: Geometry, op: OpView): SVGTemplateResult[] {
   const from = run.nodeIndex(op.coordinator ?? '');
   return (run.snap?.key?.holders ?? []).flatMap(({ node, hint_for, versions }) => {
-    const hasWrite = hint_for !== undefined && versions.some(({ value }) => value === op.value);
+    const hasWrite = hint_for !== undefined && versions.some((one) => hasMade(op, one));
     const hasReplied = op.answers.some((answer) => answer.node === run.nodeName(node));
     return hasWrite && !hasReplied && node !== from ? drawEdge(g, from, node, 'hinted') : [];
   });

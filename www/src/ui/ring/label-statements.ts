@@ -5,9 +5,9 @@
 
 import type { Holder, KeyView, OpView, Version } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
-import { descendsFrom, makerOf, nameOf, wasDeleted } from '../../state/versions';
+import { descendsFrom, hasMade, includes, makerOf, wasDeleted } from '../../state/versions';
 import { stateWord } from '../names';
-import { hasLostBuffer, latestCrash, lostWrite } from './losses';
+import { hasLostBuffer, latestCrash, lostWrite, wasErasedSince } from './losses';
 
 export interface CopyStatement {
   node: number;
@@ -51,8 +51,7 @@ const CLIENTS_MAX = 2;
 
 function freshness(versions: readonly Version[], { alive }: KeyView): CopyStatement['state'] {
   if (versions.length === 0) return 'missing';
-  const newest = new Set(alive.map(nameOf));
-  if (!versions.every((version) => newest.has(nameOf(version)))) return 'stale';
+  if (!versions.every((version) => includes(alive, version))) return 'stale';
   return alive.length > 1 ? 'concurrent' : 'current';
 }
 
@@ -81,7 +80,7 @@ export function copyStatements(
   for (const node of [...losers, ...asked]) if (!byNode.has(node)) byNode.set(node, []);
   return [...byNode].map(([node, all]) => {
     const held = withoutOlderHints(all, view);
-    const distinct = new Map(held.flatMap((one) => one.versions).map((v) => [nameOf(v), v]));
+    const distinct = new Map(held.flatMap((one) => one.versions).map((v) => [v.id, v]));
     const versions = [...distinct.values()];
     const ownersOf = (copies: Holder[]): string[] =>
       copies.flatMap((one) => one.hint_for ?? []).map((i) => run.nodeName(i) || 'a former member');
@@ -104,8 +103,7 @@ export function copyStatements(
       isDown,
       medium: run.snap?.buffering?.includes(node) ? 'memory' : isOnDisk ? 'disk' : undefined,
       hasLostDisk:
-        (losers.has(node) && !hasBuffer && Boolean(run.snap?.state.counters.disks_lost)) ||
-        (isDown && crash === 'erase'),
+        (isDown && crash === 'erase') || Boolean(lost && wasErasedSince(run, lost.write, node)),
       isRestored: crash === 'restore',
       isResurrected:
         freshness(versions, view) === 'current' &&
@@ -132,9 +130,11 @@ export function needsDots(run: RunView, { alive, holders }: KeyView): boolean {
 /** Returns a version's dot, such as `A:2`, if the page knows it. */
 export function dotOf(run: RunView, version: Version): string | undefined {
   const { live, ops = [] } = run.snap ?? {};
-  if (live) return live.dots[nameOf(version)];
+  if (live) return live.dots[version.id];
   const entries = Object.entries(version.clock);
-  const coordinator = makerOf(version, ops)?.coordinator;
+  const write = makerOf(version, ops);
+  // A request names only one of its coordinators.
+  const coordinator = write?.made?.length === 1 && write.coordinator;
   const [own, other] = entries.filter(
     ([actor]) => entries.length === 1 || actor.split('~')[0] === coordinator,
   );
@@ -195,8 +195,7 @@ function hasMissedWrite(write: OpView | undefined, all: readonly OpView[]): bool
   const source = earlier.find(({ id }) => id === write.context);
   if (!other || clientOf(other) === clientOf(write) || (write.context && !source)) return false;
   const [version] = other.versions;
-  // A write with two coordinators has a second version, with the same value.
   return !source?.versions.some(
-    ({ clock, value }) => value === other.value || descendsFrom(clock, version?.clock ?? {}),
+    (one) => hasMade(other, one) || descendsFrom(one.clock, version?.clock ?? {}),
   );
 }

@@ -2,8 +2,10 @@
 
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../state/content/lessons';
+import { CART, FIRST_MINUTE } from '../../state/content/scenarios';
 import { openApp } from '../../state/test-engine';
 import { clientLabels, replicaLabels } from './labels';
+import { lostWrite } from './losses';
 import { transfersOf } from './transfers';
 
 /** Opens a step, counted from 1, and runs it to its end. */
@@ -82,4 +84,44 @@ test('a deleted value that returns is marked, but not while its tombstone supers
   expect(marked(app)).toHaveLength(3);
   await app.playback.seek(2500);
   expect(marked(app)).toEqual([]);
+});
+
+/** Opens the first minute's ring. `act` issues commands at one instant, and returns the cards 3 s later. */
+async function firstMinute() {
+  const { run, ui, actions, playback, session } = await openApp();
+  await actions.load(FIRST_MINUTE);
+  ui.select({ tab: 'key', key: CART });
+  return async (...commands: object[]): Promise<Record<string, string>> => {
+    await actions.actAtOnce(commands);
+    await playback.seek(run.frame.now + 3000);
+    await session.pull();
+    const { key: view, ops } = run.snap;
+    const labels = [
+      ...replicaLabels(run, view, { hasClocks: true, isNumbered: false, hasPlaces: false }),
+      ...clientLabels(ops, false, lostWrite(run, view)),
+    ];
+    return Object.fromEntries(labels.map(({ of, lines }) => [of, lines.at(-1).text]));
+  };
+}
+
+const put = (value: string, via: string) => ({ put: { key: CART, value, via, client: 'Ann' } });
+const erase = (node: string) => ({ crash: { node, disk: 'lose' } });
+
+test.each(['milk', 'milk, eggs'])(
+  'a write of “%s” is not taken for the lost “milk”',
+  async (value) => {
+    const act = await firstMinute();
+    await act(put('milk', 'A'));
+    const cards = await act(...[...'ABC'].map(erase), put(value, 'D'));
+    const failed = Object.keys(cards).filter((name) => cards[name].startsWith('✕'));
+    expect([cards.Ann, failed.sort()]).toEqual(['✓ Saved', ['A', 'B', 'C']]);
+  },
+);
+
+test('a node’s card explains its later name in a clock', async () => {
+  const act = await firstMinute();
+  await act(put('milk', 'A'));
+  await act(erase('A'));
+  await act({ restart: { node: 'A' } });
+  expect((await act(put('tea', 'A'))).A).toBe('A~2: A, restarted');
 });

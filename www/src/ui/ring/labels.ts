@@ -3,7 +3,7 @@
 import type { KeyView, OpView, Version } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
 import { isShop, isShopCart } from '../../state/shop/scenario';
-import { clockText, count, duration, valueText } from '../../state/text';
+import { cartText, clockText, count, duration, valueText } from '../../state/text';
 import { tintOf } from '../tint';
 import type { Label, Line } from './label';
 import {
@@ -56,7 +56,7 @@ function cartLines(
   if (versions.length === 0) return [{ kind: 'datum', text: 'nothing' }];
   return valueLines(versions, detail).map((line) => ({
     ...line,
-    text: line.text.replaceAll(/,(?=\S)/g, ', '),
+    text: cartText(line.text),
   }));
 }
 
@@ -107,6 +107,13 @@ function roleText({ role }: CopyStatement, isNumbered: boolean): string {
 
 const olderHints = ({ role }: CopyStatement): string =>
   role.is === 'hint' && role.older.length > 0 ? `older hint for ${role.older.join(', ')}` : '';
+
+/** Explains a node's own later name in the clocks on its card. */
+function laterActor(versions: readonly Version[], node: string): string {
+  const actors = versions.flatMap(({ clock }) => Object.keys(clock));
+  const actor = actors.find((name) => name.startsWith(`${node}~`));
+  return actor && versions.length <= VERSIONS_MAX ? `${actor}: ${node}, restarted` : '';
+}
 
 function lossText({ loss }: CopyStatement): string {
   if (!loss) return '';
@@ -162,6 +169,7 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
           : isShop(run) && isShopCart(view.key)
             ? cartLines(versions, clocks)
             : valueLines(versions, clocks)),
+        ...remark(clocks ? laterActor(versions, run.nodeName(node)) : ''),
         ...remark(olderHints(copy)),
         ...remark(medium ? { memory: '◌ only in memory', disk: '● on disk' }[medium] : ''),
         ...remark(copy.hasLostDisk ? '✕ its disk failed' : ''),

@@ -3,20 +3,24 @@
 import { isCrash, nodeOf } from '../../engine/actions';
 import type { ActionKind, KeyView, OpView } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
-import { valueText } from '../../state/text';
+import { hasMade } from '../../state/versions';
 
 /** Returns that write, if the simulator lists it as destroyed or discarded. */
-export function lostWrite({ snap }: RunView, { key }: KeyView): OpView | undefined {
+export function lostWrite({ snap }: RunView, { key, alive }: KeyView): OpView | undefined {
   const latest = snap?.ops.find((op) => op.key === key && op.kind !== 'get' && op.outcome === 'ok');
   if (latest?.kind !== 'put' || !snap?.health || snap.live) return undefined;
-  const isListed = [...snap.health.lost, ...snap.health.discarded].some(
-    (one) =>
-      one.key === key &&
-      latest.value?.startsWith(valueText(one.value ?? undefined)) &&
-      one.at_ms >= latest.started_ms,
-  );
-  return isListed ? latest : undefined;
+  const isOwn = (one: { id: string }): boolean => hasMade(latest, one);
+  const isListed = [...snap.health.lost, ...snap.health.discarded].some(isOwn);
+  // The version of a second coordinator may have survived.
+  return isListed && !alive.some(isOwn) ? latest : undefined;
 }
+
+/** Whether a node has lost its disk since a write began. */
+export const wasErasedSince = (run: RunView, write: OpView, node: number): boolean =>
+  run.actions.some(
+    (one) =>
+      one.kind === 'erase' && nodeOf(one) === run.nodeName(node) && one.from_ms >= write.started_ms,
+  );
 
 /** Whether a node has lost its write buffer since the key was last written. */
 export function hasLostBuffer(run: RunView, { key }: KeyView, node: number): boolean {

@@ -10,7 +10,7 @@ import { type Flow, flowsOf, layersOf, partOf, ribbon } from './flows';
 import { type Curve, flight, type Geometry, hasWords, nodeAt, split } from './geometry';
 import { type Context, GlyphPainter } from './glyph-canvas';
 import type { Palette } from './palette';
-import { opName, type Scene } from './scene';
+import { isHidden, opName, type Scene } from './scene';
 import { isOverSocket } from './sockets';
 import { type Box, spotOf, tagSpot } from './words';
 
@@ -146,7 +146,7 @@ export class Messages {
     const onScreen = (virtual: number) => (virtual / rate) * 1000;
     for (let i = 0; i < frame.messages; i++) {
       // Of so many nobody follows one: only their sum is drawn.
-      if (rankOf(frame, i) >= flowsFrom || (g.plain && this.#isHidden(i))) continue;
+      if (rankOf(frame, i) >= flowsFrom || (g.plain && isHidden(this.#scene, frame, i))) continue;
       const id = frame.id(i);
       const known = this.#flown.get(id);
       if (known) {
@@ -208,15 +208,9 @@ export class Messages {
     this.#shown.length = 0;
     for (let rank = 0; rank < flowsFrom; rank++) {
       for (let i = 0; i < frame.messages && this.#shown.length < most; i++) {
-        if (!this.#isHidden(i) && rankOf(frame, i) === rank) this.#shown.push(i);
+        if (!isHidden(this.#scene, frame, i) && rankOf(frame, i) === rank) this.#shown.push(i);
       }
     }
-  }
-
-  #isHidden(i: number): boolean {
-    const { hidden, onlyOp } = this.#scene;
-    const isOther = onlyOp !== undefined && this.#frame.op(i) !== onlyOp;
-    return isOther || hidden.includes(this.#frame.kind(i));
   }
 
   #part(i: number, reduced: boolean): number {

@@ -4,7 +4,7 @@ import type { FrameView } from '../../engine/frame';
 import { inlineGlyph } from '../glyph-svg';
 import { glyphOf, KINDS } from '../glyphs';
 import type { KeyEntry } from '../mark-key';
-import type { Scene } from './scene';
+import { isHidden, type Scene } from './scene';
 
 /** A kind stays in the key for this long after its last message, so that the key does not flicker. */
 export const NAMED_MS = 3000;
@@ -32,13 +32,13 @@ export class MovingMessages {
   see(
     real: number,
     frame: FrameView,
-    { hidden, onlyOp, playing }: Pick<Scene, 'hidden' | 'onlyOp' | 'playing'>,
+    scene: Pick<Scene, 'hidden' | 'onlyOp' | 'playing'>,
   ): boolean {
+    const { hidden, playing } = scene;
     const drawn = this.#drawn;
     const before = drawn.size;
     for (let i = 0; i < frame.messages; i++) {
-      const isShown = onlyOp === undefined || frame.op(i) === onlyOp;
-      if (isShown && !hidden.includes(frame.kind(i))) drawn.set(frame.kind(i), real);
+      if (!isHidden(scene, frame, i)) drawn.set(frame.kind(i), real);
     }
     const most = drawn.size;
     for (const [kind, at] of drawn)

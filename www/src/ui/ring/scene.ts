@@ -3,6 +3,7 @@
  * can cross to the worker that draws.
  */
 
+import type { FrameView } from '../../engine/frame';
 import type { Snapshot } from '../../engine/protocol';
 import type { Geometry } from './geometry';
 import type { Box } from './words';
@@ -22,7 +23,7 @@ export interface Scene {
   chosen: number;
   /** Kinds that people chose not to see. */
   hidden: readonly number[];
-  /** If set, only the messages of this operation are drawn. */
+  /** If set, only the messages of this operation are drawn; -1 for none. */
   onlyOp?: number;
   /** From this rank on messages are drawn as flows. */
   flowsFrom: number;
@@ -58,3 +59,12 @@ export function wordsOf(snap: Snapshot): Words {
 /** The frame counts operations from the first; the list has the newest first. */
 export const opName = ({ ops, opsTotal }: Ops, number: number): string =>
   number < 0 ? '' : (ops[opsTotal - 1 - number] ?? '');
+
+/** A frame gives the operation -1 to each handoff and repair, whichever key it is for. */
+export const isHidden = (
+  { hidden, onlyOp }: Pick<Scene, 'hidden' | 'onlyOp'>,
+  frame: FrameView,
+  i: number,
+): boolean =>
+  hidden.includes(frame.kind(i)) ||
+  (onlyOp !== undefined && (onlyOp < 0 || frame.op(i) !== onlyOp));
