@@ -48,7 +48,7 @@ test('a context belongs to one client and key, and does not cross a partition', 
   expect(await put({}, 'other')).toEqual(['C', undefined]);
   expect(await put({ chosenName: 'Bob' })).toEqual(['C', undefined]);
   await expect(put({ chosenSide: 'E' })).rejects.toThrow('No node on this side');
-  await expect(put({}, '')).rejects.toThrow('key: found 0 bytes, allowed 1 to 1024');
+  await expect(put({}, '')).rejects.toThrow('the key is empty; enter one');
 });
 
 test('a first delete reads, a kept sibling passes its get, and only a put has content', async () => {

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { BINARY_BYTES_MAX } from '../../../shared/observer/protocol';
 import type { OpView, Version } from '../../engine/types';
 import { clockText, shortened } from '../../state/text';
+import { actorLine } from '../actor-note';
 import { visible } from '../invisible';
 import { curlCommands } from './key-curl';
 import { BASE64_CHARS_MAX, CHARS_MAX, hiddenDifferences, isCut, lengthOf } from './key-differences';
@@ -63,7 +64,7 @@ export function versionList(
       ${differences[index] ? html`<p>${differences[index]}</p>` : nothing} ${metadataLines(version)}
       <p>vector clock <code>${clockText(version.clock)}</code></p></div> ${button}</li> `;
   };
-  return versions.length > 0 ? html`<ul>${versions.map(item)}</ul>` : nothing;
+  return versions.length > 0 ? html`<ul>${versions.map(item)}</ul>${actorLine(versions)}` : nothing;
 }
 
 /** Says how to get a binary value whole. `address` is that of the keys. */
