@@ -8,7 +8,8 @@
 use std::collections::VecDeque;
 
 use crate::api::gossip::{
-    GossipCall, GossipEvent, GossipEventKind as Kind, GossipRules, Heartbeat,
+    GossipCall, GossipEvent, GossipEventKind as Kind, GossipExchange, GossipReport, GossipRules,
+    Heartbeat, HeartbeatRow,
 };
 use crate::base::id::NodeId;
 use crate::base::queue::push_bounded;
@@ -24,6 +25,10 @@ const HEARTBEATS_MAX: usize = 64;
 /// Enough for each device of a small class to watch another node.
 const WATCHES_MAX: usize = 8;
 const CALLS_MAX: usize = 128;
+const DELIVERIES_MAX: usize = 32;
+const EXCHANGES_MAX: usize = 16;
+/// The most rows of the table of heartbeats that a report has.
+const ROWS_MAX: usize = 256;
 
 /// Events with their ids, oldest first.
 type Events = VecDeque<(u64, GossipEvent)>;
@@ -44,7 +49,10 @@ pub(crate) struct GossipLog {
     received: Option<(NodeId, NodeId)>,
     /// The latest exchanges, each with the other node.
     calls: VecDeque<(NodeId, GossipCall)>,
+    /// The latest that this node has begun: when, with whom, and whether as a greeting.
+    exchanges: VecDeque<(Instant, NodeId, bool)>,
     rare_events: Events,
+    deliveries: Events,
     watches: VecDeque<Watch>,
     next_id: u64,
 }
@@ -56,7 +64,9 @@ impl GossipLog {
             evidence: EvidenceTracker::default(),
             received: None,
             calls: VecDeque::new(),
+            exchanges: VecDeque::new(),
             rare_events: Events::new(),
+            deliveries: Events::new(),
             watches: VecDeque::new(),
             next_id: 0,
         }
@@ -71,29 +81,58 @@ impl GossipLog {
         }
         let silence = view.unheard(now).find(|&(node, _)| node == about && node != self.node);
         let heard = Instant(now.0.saturating_sub(silence.map_or(0, |(_, span)| span.0)));
-        let suspicion =
-            view.suspects().find(|&(node, ..)| node == about).map(|(node, why, since)| {
-                let by = Some(self.evidence.of(&Notice::Suspects { node, why }).into());
-                GossipEvent { by, ..self.event(since, Kind::Suspect, about, view) }
-            });
+        let is_about = |it: &GossipEvent| it.kind == Kind::Suspect && it.about == about.0;
+        let is_recorded = self.rare_events.iter().any(|(_, event)| is_about(event));
+        let suspicion = view.suspects().find(|&(node, ..)| node == about && !is_recorded);
+        let suspicion = suspicion.map(|(node, why, since)| {
+            let by = self.evidence.of(&Notice::Suspects { node, why, unanswered: None });
+            GossipEvent { by: Some(by.into()), ..self.event(since, Kind::Suspect, about, view) }
+        });
         let first = self.event(heard, Kind::Heartbeat, about, view);
+        let known = first.heartbeat;
         let events = [first].into_iter().chain(suspicion).map(|it| self.numbered(it)).collect();
-        let watch = Watch { about, until, known: first.heartbeat, events };
+        let watch = Watch { about, until, known, events };
         push_bounded(&mut self.watches, watch, WATCHES_MAX);
     }
 
-    /// Returns the events about a node, and all greetings, from an id on.
-    pub fn events(&self, about: NodeId, from: u64) -> Vec<GossipEvent> {
+    /// Returns the events from an id on, and the tables if they are wanted.
+    pub fn report(
+        &self,
+        now: Instant,
+        from: u64,
+        has_tables: bool,
+        view: NodeView<'_>,
+        config: &Config,
+    ) -> GossipReport {
         let watched = self.watches.iter().map(|watch| &watch.events);
-        let mut events: Vec<(u64, GossipEvent)> = Vec::new();
-        for queue in watched.chain([&self.rare_events]) {
-            for &(id, event) in queue.range(queue.partition_point(|&(id, _)| id < from)..) {
-                if event.about == about.0 || event.kind == Kind::Greeting {
-                    events.insert(events.partition_point(|&(other, _)| other < id), (id, event));
-                }
+        let mut events: Vec<&(u64, GossipEvent)> = Vec::new();
+        for queue in watched.chain([&self.rare_events, &self.deliveries]) {
+            for event in queue.range(queue.partition_point(|&(id, _)| id < from)..) {
+                events.insert(events.partition_point(|other| other.0 < event.0), event);
             }
         }
-        events.into_iter().map(|(_, event)| event).collect()
+        let others = view.unheard(now).filter(|&(node, _)| node != self.node);
+        let rows = others.map(|(node, age)| HeartbeatRow {
+            node: node.0,
+            heartbeat: known_heartbeat(node, view),
+            age_ms: age.as_ms_f64(),
+            is_suspected: view.is_suspected(node),
+        });
+        let exchanges = self.exchanges.iter().map(|&(at, to, is_greeting)| GossipExchange {
+            from: self.node.0,
+            to: to.0,
+            age_ms: now.as_ms_f64() - at.as_ms_f64(),
+            is_greeting,
+        });
+        let limit = if has_tables { ROWS_MAX } else { 0 };
+        GossipReport {
+            rules: rules_of(config),
+            heartbeat: known_heartbeat(self.node, view),
+            events: events.into_iter().map(|(_, event)| event.clone()).collect(),
+            next_event: self.next_id,
+            heartbeats: rows.take(limit).collect(),
+            exchanges: exchanges.take(limit).collect(),
+        }
     }
 
     pub fn next_id(&self) -> u64 {
@@ -115,7 +154,7 @@ impl GossipLog {
     /// Call it with every output of the node, and the node's state after it.
     pub fn on_output(&mut self, now: Instant, out: &Outbox, view: NodeView<'_>) {
         self.evidence.on_output(out);
-        let (mut partner, mut has_started) = (None, false);
+        let mut has_started = false;
         for notice in &out.notices {
             let mut record = |kind, about| {
                 let event = self.event(now, kind, about, view);
@@ -125,8 +164,26 @@ impl GossipLog {
                 Notice::MemberJoined { node } => record(Kind::Join, node),
                 Notice::MemberLeft { node } => record(Kind::Leave, node),
                 Notice::Suspects { node, .. } => record(Kind::Suspect, node),
-                Notice::Trusts { node } => record(Kind::Trust, node),
-                Notice::GossipRound { with } => partner = Some(with),
+                Notice::Trusts { node, .. } => record(Kind::Trust, node),
+                Notice::GossipRound { with } => {
+                    push_bounded(&mut self.exchanges, (now, with, false), EXCHANGES_MAX);
+                }
+                Notice::Greets { to } => {
+                    push_bounded(&mut self.exchanges, (now, to, true), EXCHANGES_MAX);
+                    let heartbeat = known_heartbeat(self.node, view);
+                    let call = Some(GossipCall { caller: self.node.0, heartbeat });
+                    self.push_rare(GossipEvent {
+                        call,
+                        ..self.event(now, Kind::Greeting, to, view)
+                    });
+                }
+                Notice::HintDelivered { target, ref key } => {
+                    let key = Some(String::from_utf8_lossy(key.bytes()).into_owned());
+                    let event =
+                        GossipEvent { key, ..self.event(now, Kind::Delivery, target, view) };
+                    let numbered = self.numbered(event);
+                    push_bounded(&mut self.deliveries, numbered, DELIVERIES_MAX);
+                }
                 Notice::Started { .. } => has_started = true,
                 _ => {}
             }
@@ -135,10 +192,8 @@ impl GossipLog {
             self.compare_heartbeats(now, view, has_started);
         }
         for &(to, ref message) in &out.sends {
-            let Message::Digest { beats, .. } = message else { continue };
-            let call = Some(self.on_call(to, self.node, beats));
-            if partner != Some(to) {
-                self.push_rare(GossipEvent { call, ..self.event(now, Kind::Greeting, to, view) });
+            if let Message::Digest { beats, .. } = message {
+                self.on_call(to, self.node, beats);
             }
         }
         self.received = None;
@@ -164,12 +219,11 @@ impl GossipLog {
         self.watches = watches;
     }
 
-    fn on_call(&mut self, peer: NodeId, caller: NodeId, digest: &Beats) -> GossipCall {
+    fn on_call(&mut self, peer: NodeId, caller: NodeId, digest: &Beats) {
         let own = digest.iter().find(|beat| beat.node == caller);
         let call =
             GossipCall { caller: caller.0, heartbeat: own.map(heartbeat).unwrap_or_default() };
         push_bounded(&mut self.calls, (peer, call), CALLS_MAX);
-        call
     }
 
     fn event(&self, at: Instant, kind: Kind, about: NodeId, view: NodeView<'_>) -> GossipEvent {
@@ -178,10 +232,8 @@ impl GossipLog {
             node: self.node.0,
             kind,
             about: about.0,
-            heartbeat: heartbeat(Beat::of_age(about, view.known_age(about))),
-            by: None,
-            from: None,
-            call: None,
+            heartbeat: known_heartbeat(about, view),
+            ..GossipEvent::default()
         }
     }
 
@@ -214,7 +266,11 @@ fn heartbeat(beat: Beat) -> Heartbeat {
     Heartbeat { incarnation: beat.incarnation, number: beat.version }
 }
 
-pub(crate) fn rules_of(config: &Config) -> GossipRules {
+fn known_heartbeat(node: NodeId, view: NodeView<'_>) -> Heartbeat {
+    heartbeat(Beat::of_age(node, view.known_age(node)))
+}
+
+fn rules_of(config: &Config) -> GossipRules {
     GossipRules {
         interval_ms: config.gossip_interval.as_ms_f64(),
         judges_age: config.failure_detection == FailureDetection::Gossip,

@@ -12,7 +12,7 @@ api! {
         Recovery,
     }
 
-    #[derive(Copy, PartialEq, Eq)]
+    #[derive(Copy, PartialEq, Eq, serde::Deserialize)]
     #[serde(rename_all = "snake_case")]
     pub enum LearnedBy {
         /// A peer has told it in a gossip exchange.

@@ -71,6 +71,7 @@ api! {
     }
 
     /// A network partition.
+    #[derive(serde::Deserialize)]
     pub struct Cut {
         pub from: Vec<u32>,
         pub to: Vec<u32>,

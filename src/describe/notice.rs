@@ -111,7 +111,7 @@ pub fn of_notice(names: &dyn Names, id: NodeId, notice: &Notice) -> Told {
             };
             notable(Kind::ReadRepair, text).with(*node).about(key)
         }
-        Notice::Suspects { node, why } => {
+        Notice::Suspects { node, why, .. } => {
             let (config, peer) = (names.config(), &name(node));
             let text = match (why, config.suspect_phi) {
                 (Suspicion::Silent, _) => captions::suspects_silent(me, peer),
@@ -125,7 +125,7 @@ pub fn of_notice(names: &dyn Names, id: NodeId, notice: &Notice) -> Told {
             };
             notable(Kind::Suspect, text).with(*node)
         }
-        Notice::Trusts { node } => {
+        Notice::Trusts { node, .. } => {
             notable(Kind::Trust, captions::trusts(me, &name(node))).with(*node)
         }
         Notice::GossipRound { with } => {
@@ -196,7 +196,7 @@ pub fn of_notice(names: &dyn Names, id: NodeId, notice: &Notice) -> Told {
         Notice::Rests { until } => {
             minor(Kind::Rests, captions::rests(me, &duration(Span(until.0))))
         }
-        Notice::Detail(_) => unreachable!("no log keeps a detail"),
+        Notice::Detail(_) | Notice::Greets { .. } => unreachable!("no log keeps it"),
     };
     told.at(id)
 }

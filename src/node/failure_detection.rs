@@ -11,7 +11,8 @@
 use crate::base::id::{NodeId, RequestId};
 use crate::base::time::Instant;
 use crate::node::Node;
-use crate::protocol::message::{Message, Notice, Outbox, Suspicion};
+use crate::protocol::evidence::Evidence;
+use crate::protocol::message::{Message, Notice, Outbox, Suspicion, Unanswered};
 use crate::protocol::profile::Rule;
 
 impl Node {
@@ -23,7 +24,13 @@ impl Node {
     }
 
     /// One of this node's own requests went unanswered.
-    pub(super) fn on_silence(&mut self, now: Instant, node: NodeId, out: &mut Outbox) {
+    pub(super) fn on_silence(
+        &mut self,
+        now: Instant,
+        node: NodeId,
+        request: Unanswered,
+        out: &mut Outbox,
+    ) {
         let Some(row) = self.membership.roster().index_of(node) else { return };
         // Busy is not dead: who has said anything since will answer this too.
         let is_busy = self.detector.unheard(row, now) < self.silence_allowed(now, node);
@@ -31,7 +38,11 @@ impl Node {
             return;
         }
         if self.detector.on_silence(row, now) {
-            out.notice(|| Notice::Suspects { node, why: Suspicion::Silent });
+            out.notice(|| Notice::Suspects {
+                node,
+                why: Suspicion::Silent,
+                unanswered: Some(request),
+            });
         }
     }
 
@@ -40,7 +51,7 @@ impl Node {
         let roster = self.membership.roster().clone();
         self.detector.on_round(now, |row| {
             let node = roster.nodes()[row];
-            out.notice(|| Notice::Suspects { node, why: Suspicion::Stale });
+            out.notice(|| Notice::Suspects { node, why: Suspicion::Stale, unanswered: None });
         });
     }
 
@@ -69,10 +80,19 @@ impl Node {
 
     /// Trusts a member again that responds to one of this node's requests.
     #[inline]
-    pub(super) fn on_response(&mut self, now: Instant, node: NodeId, row: usize, out: &mut Outbox) {
+    pub(super) fn on_response(
+        &mut self,
+        now: Instant,
+        node: NodeId,
+        row: usize,
+        response: &Message,
+        out: &mut Outbox,
+    ) {
         self.arrival.on_response(node);
         if self.detector.on_answer(row, now) {
-            out.notice(|| Notice::Trusts { node });
+            let is_probe = matches!(response, Message::Probed { .. });
+            let by = if is_probe { Evidence::Probe } else { Evidence::Traffic };
+            out.notice(|| Notice::Trusts { node, by });
         }
     }
 }

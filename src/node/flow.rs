@@ -13,7 +13,7 @@ use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
 use crate::node::Node;
 use crate::protocol::flow::{Intake, Kind, Links, REFUSED_BYTES_MIN, Sample, Source, StepId};
-use crate::protocol::message::{Message, Outbox};
+use crate::protocol::message::{Message, Outbox, Unanswered};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Flow {
@@ -119,7 +119,7 @@ impl Node {
             let link = &mut self.flow.links.0[at].1;
             if link.take_probe(now, timeout) {
                 if link.is_stalled() {
-                    self.on_silence(now, peer, out);
+                    self.on_silence(now, peer, Unanswered::Probe, out);
                 }
                 self.probe(peer, out);
             }

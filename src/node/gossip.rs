@@ -17,6 +17,7 @@ use crate::base::pool::Pooled;
 use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::{CoarseInstant, Instant};
 use crate::node::Node;
+use crate::protocol::evidence::Evidence;
 use crate::protocol::message::{Asks, Beat, Beats, Message, Notice, Outbox, Wanted};
 
 impl Node {
@@ -65,6 +66,7 @@ impl Node {
     }
 
     fn send_introduction(&mut self, to: NodeId, beats: Pooled<Beats>, out: &mut Outbox) {
+        out.notice(|| Notice::Greets { to });
         out.send(to, Message::Digest { beats, view: self.membership.view().digest() });
         self.probe(to, out);
     }
@@ -100,7 +102,7 @@ impl Node {
     ) {
         self.remember(self.membership.forgotten_life(beats), out);
         if let Some(own) = self.membership.beat_of(from, beats) {
-            self.on_beat(now, own, out);
+            self.on_beat(now, own, Evidence::Gossip(from), out);
         }
         let (newer, wanted) = self.membership.compare(beats);
         if !newer.is_empty() || !wanted.is_empty() {
@@ -124,17 +126,18 @@ impl Node {
         wanted: &Wanted,
         out: &mut Outbox,
     ) {
-        self.on_beats(now, newer, out);
+        self.on_beats(now, from, newer, out);
         let rest = self.membership.select(wanted);
         if !rest.is_empty() {
             out.send(from, Message::Rest { newer: rest });
         }
     }
 
-    pub(super) fn on_beats(&mut self, now: Instant, beats: &Beats, out: &mut Outbox) {
+    pub(super) fn on_beats(&mut self, now: Instant, from: NodeId, beats: &Beats, out: &mut Outbox) {
+        let by = Evidence::Gossip(from);
         let (membership, detector) = (&mut self.membership, &mut self.detector);
         if !membership.is_alike(beats) || detector.measures() {
-            return self.on_each_beat(now, beats.iter(), out);
+            return self.on_each_beat(now, beats.iter(), by, out);
         }
         // A busy ring is told of every node once a second, so all rows are taken in at once, and
         // only what speaks against somebody is looked at by itself.
@@ -143,23 +146,29 @@ impl Node {
         let forgotten = membership.raise(beats, detector.moments_mut(), CoarseInstant::of(now));
         for (row, is_new_incarnation) in doubted {
             if detector.on_heartbeat(row, now, is_new_incarnation) {
-                out.notice(|| Notice::Trusts { node: membership.roster().nodes()[row] });
+                out.notice(|| Notice::Trusts { node: membership.roster().nodes()[row], by });
             }
         }
         self.remember(forgotten, out);
     }
 
     /// One, at first hand.
-    pub(super) fn on_beat(&mut self, now: Instant, beat: Beat, out: &mut Outbox) {
-        self.on_each_beat(now, iter::once(beat), out);
+    pub(super) fn on_beat(&mut self, now: Instant, beat: Beat, by: Evidence, out: &mut Outbox) {
+        self.on_each_beat(now, iter::once(beat), by, out);
     }
 
-    fn on_each_beat(&mut self, now: Instant, beats: impl Iterator<Item = Beat>, out: &mut Outbox) {
+    fn on_each_beat(
+        &mut self,
+        now: Instant,
+        beats: impl Iterator<Item = Beat>,
+        by: Evidence,
+        out: &mut Outbox,
+    ) {
         let (membership, detector) = (&mut self.membership, &mut self.detector);
         let roster = membership.roster().clone();
         let forgotten = membership.merge(beats, |row, is_new_incarnation| {
             if detector.on_heartbeat(row, now, is_new_incarnation) {
-                out.notice(|| Notice::Trusts { node: roster.nodes()[row] });
+                out.notice(|| Notice::Trusts { node: roster.nodes()[row], by });
             }
         });
         self.remember(forgotten, out);

@@ -25,7 +25,7 @@ use crate::protocol::coordinator::quorum::{Replicas, countable, first_healthy, r
 use crate::protocol::coordinator::table::{Kind, Places, Running};
 use crate::protocol::message::{
     Asks, Cause, ClientReply, Detail, Durability, Failure, FailureReason, Mechanism, Message,
-    Notice, Origin, Outbox, Replica, Reply,
+    Notice, Origin, Outbox, Replica, Reply, Unanswered,
 };
 use crate::protocol::profile::Rule;
 use crate::protocol::trips::Trips;
@@ -144,7 +144,7 @@ impl Node {
         };
         if let Some(failed) = failed {
             out.detail(|| Detail::TimedOut { request: self.request_id(sequence), node });
-            self.on_silence(now, node, out);
+            self.on_silence(now, node, Unanswered::Request(self.request_id(sequence)), out);
             self.replace(now, sequence, failed, out);
         }
     }

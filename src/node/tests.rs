@@ -158,6 +158,36 @@ fn a_silent_replica_is_replaced_by_the_next_node_with_a_hint_that_names_it() {
 }
 
 #[test]
+fn a_suspicion_names_the_request_that_timed_out_and_its_end_names_the_evidence() {
+    use crate::protocol::message::{Beat, Suspicion, Unanswered};
+    for by in [Evidence::Traffic, Evidence::Probe, Evidence::Gossip(B)] {
+        let mut bench = Bench::of(A);
+        bench.put(1, &key_at(A));
+        bench.pass(1);
+        bench.put(2, &key_at(A));
+        let request = bench.stores()[0].2;
+        while !bench.node.is_suspected(C) {
+            bench.now = bench.node.next_wakeup().expect("a deadline is pending");
+            bench.input(Input::Wakeup);
+        }
+        let unanswered = Some(Unanswered::Request(request));
+        let suspects = Notice::Suspects { node: C, why: Suspicion::Silent, unanswered };
+        assert!(bench.out.notices.contains(&suspects), "{:?}", bench.out.notices);
+
+        let beat = Beat { node: C, incarnation: 9, version: 1 };
+        match by {
+            Evidence::Traffic => bench.receive(C, Message::Stored { request, refused: None }),
+            Evidence::Probe => bench.receive(C, Message::Probed { request, beat }),
+            _ => {
+                let newer: crate::protocol::message::Beats = [beat].into_iter().collect();
+                bench.receive(B, Message::Rest { newer: newer.into() });
+            }
+        }
+        assert!(bench.out.notices.contains(&Notice::Trusts { node: C, by }), "{by:?}");
+    }
+}
+
+#[test]
 fn the_durable_replica_is_another_home_and_no_stand_in() {
     let config = Config { write_buffer: 10, durable_replica: true, ..Config::default() };
     let mut bench = Bench::with(A, config);

@@ -2,7 +2,7 @@
 
 use crate::base::time::Instant;
 use crate::node::Node;
-use crate::protocol::message::Outbox;
+use crate::protocol::message::{Mechanism, Outbox, Unanswered};
 
 /// What is periodic. `None` before the first wake-up, which sets the phases.
 #[derive(Clone, Copy, Debug, Default)]
@@ -77,16 +77,17 @@ impl Node {
         self.requests.drop_idle_deadlines();
         self.requests.forget_old_puts(now);
         while let Some(target) = self.handoff.deliveries.on_deadline(now) {
-            self.on_silence(now, target, out);
+            self.on_silence(now, target, Unanswered::Step(Mechanism::Handoff), out);
         }
         if let Some(silent) = self.anti_entropy.entropy.on_deadline(now) {
-            self.on_silence(now, silent, out);
+            self.on_silence(now, silent, Unanswered::Step(Mechanism::AntiEntropy), out);
         }
         while let Some(burial) = self.reaping.on_deadline(now) {
-            burial.waiting().iter().for_each(|&node| self.on_silence(now, node, out));
+            let step = Unanswered::Step(Mechanism::GarbageCollection);
+            burial.waiting().iter().for_each(|&node| self.on_silence(now, node, step, out));
         }
         while let Some(receiver) = self.moving.transfers.on_deadline(now) {
-            self.on_silence(now, receiver, out);
+            self.on_silence(now, receiver, Unanswered::Step(Mechanism::Transfer), out);
         }
     }
 }

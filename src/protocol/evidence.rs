@@ -1,6 +1,7 @@
 //! Tells how a node has learned of a join, a removal, a failure or a recovery.
 //!
-//! It only watches a node's inputs and outputs, so the simulator and real hosts share it.
+//! A node names the evidence for a suspicion and for its end. It cannot do that for a view, because
+//! it keeps no state for a gossip exchange. A tracker therefore watches its inputs and outputs.
 
 use smallvec::SmallVec;
 
@@ -79,6 +80,7 @@ impl EvidenceTracker {
         match notice {
             Notice::Suspects { why: Suspicion::Silent, .. } => Evidence::Timeout,
             Notice::Suspects { why: Suspicion::Stale, .. } => Evidence::OldHeartbeat,
+            Notice::Trusts { by, .. } => *by,
             _ => self.input,
         }
     }

@@ -161,11 +161,11 @@ impl<'w> Chain<'w> {
             What::Noticed { node, notice: Notice::Replaced { silent, .. } } => {
                 self.follow_silence(*node, *silent, event.id);
             }
-            What::Noticed { node, notice: Notice::Suspects { node: whom, why } } => match why {
+            What::Noticed { node, notice: Notice::Suspects { node: whom, why, .. } } => match why {
                 Suspicion::Silent => self.follow_silence(*node, *whom, event.id),
                 Suspicion::Stale => self.follow_fault(*whom, None, event.id),
             },
-            What::Noticed { notice: Notice::Trusts { node: whom }, .. } => {
+            What::Noticed { notice: Notice::Trusts { node: whom, .. }, .. } => {
                 self.follow_return(*whom, event.id);
             }
             What::Noticed { notice: Notice::ReadRepair { node, key, .. }, .. } => {
@@ -361,7 +361,7 @@ fn rests_on_others(what: &What) -> bool {
 
 fn is_belief_about(notice: &Notice, whom: NodeId) -> bool {
     match notice {
-        Notice::Suspects { node, .. } | Notice::Trusts { node } => *node == whom,
+        Notice::Suspects { node, .. } | Notice::Trusts { node, .. } => *node == whom,
         _ => false,
     }
 }

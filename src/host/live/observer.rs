@@ -5,7 +5,6 @@ use crate::api::gossip::GossipReport;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
-use crate::gossip_log::rules_of;
 use crate::host::trace::{Excerpt, LEASE, Trace, excerpts};
 use crate::protocol::config::QuorumRule;
 use crate::protocol::message::{ClientReply, Message, Notice, Origin};
@@ -16,16 +15,20 @@ impl Host {
         self.trace.get_or_insert_with(|| Box::new(Trace::new(now, kind_of))).renew(now, key);
     }
 
-    /// Returns what the node has learned about another, from an event on, and records that node's
-    /// heartbeats for the next few seconds.
+    /// Returns what the node has learned about the others, from an event on. It records the
+    /// heartbeats of `about` for the next few seconds.
     #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
-    pub(crate) fn follow_gossip(&mut self, now: Instant, about: NodeId, from: u64) -> GossipReport {
-        self.gossip.watch(about, now, now + LEASE, self.node.view());
-        GossipReport {
-            rules: rules_of(&self.start.config),
-            events: self.gossip.events(about, from),
-            next_event: self.gossip.next_id(),
+    pub(crate) fn follow_gossip(
+        &mut self,
+        now: Instant,
+        about: &[u32],
+        from: u64,
+        has_tables: bool,
+    ) -> GossipReport {
+        for &node in about {
+            self.gossip.watch(NodeId(node), now, now + LEASE, self.node.view());
         }
+        self.gossip.report(now, from, has_tables, self.node.view(), &self.start.config)
     }
 
     /// Returns the trace, unless nobody has watched lately.

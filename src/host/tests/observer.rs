@@ -37,7 +37,7 @@ fn heartbeats_are_recorded_only_while_they_are_watched_and_only_the_latest() {
     let mut ring = Ring::founded(2, 1);
     let numbers = |ring: &mut Ring| -> Vec<u32> {
         let now = ring.clock().monotonic;
-        let events = ring.host(0).follow_gossip(now, id(1), 0).events.into_iter();
+        let events = ring.host(0).follow_gossip(now, &[id(1).0], 0, false).events.into_iter();
         let heartbeats = events.filter(|event| event.kind == GossipEventKind::Heartbeat);
         heartbeats.map(|event| event.heartbeat.number).collect()
     };
@@ -51,4 +51,29 @@ fn heartbeats_are_recorded_only_while_they_are_watched_and_only_the_latest() {
     assert_eq!(numbers(&mut ring), Vec::from_iter(latest - 63..=latest));
     ring.run(7_000);
     assert_eq!(numbers(&mut ring).len(), 1);
+}
+
+#[test]
+fn the_tables_of_gossip_are_reported_on_request_and_have_only_the_latest_exchanges() {
+    let mut ring = Ring::founded(3, 1);
+    let report = |ring: &mut Ring, has_tables| {
+        let now = ring.clock().monotonic;
+        ring.host(0).follow_gossip(now, &[], 0, has_tables)
+    };
+    assert!(report(&mut ring, true).exchanges.iter().any(|it| it.is_greeting));
+    ring.run(5_000);
+    ring.hosts[2] = None;
+    ring.run(20_000);
+    let plain = report(&mut ring, false);
+    assert!(plain.heartbeats.is_empty() && plain.exchanges.is_empty());
+
+    let full = report(&mut ring, true);
+    let row = |at| *full.heartbeats.iter().find(|it| it.node == id(at).0).unwrap();
+    assert_eq!(full.heartbeats.len(), 2);
+    assert!(!row(1).is_suspected && row(1).age_ms < 10_000.0);
+    assert!(row(2).is_suspected && row(2).age_ms > 15_000.0);
+    assert!(row(1).heartbeat.number > row(2).heartbeat.number + 10);
+    let seconds: Vec<u32> = full.exchanges.iter().map(|it| (it.age_ms / 1e3) as u32).collect();
+    assert_eq!(seconds, Vec::from_iter((0..16).rev()));
+    assert!(full.exchanges.iter().all(|it| !it.is_greeting && it.to != id(0).0));
 }

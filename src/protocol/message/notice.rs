@@ -4,7 +4,8 @@ use crate::base::blob::Key;
 use crate::base::id::{NodeId, PartitionId, RequestId};
 use crate::base::time::Instant;
 use crate::data::version::{Actor, Dot, Record};
-use crate::protocol::message::{Detail, Origin, Replica};
+use crate::protocol::evidence::Evidence;
+use crate::protocol::message::{Detail, Mechanism, Origin, Replica};
 
 /// For eyes only: dropping every notice changes nothing that happens.
 #[derive(Clone, Debug, PartialEq)]
@@ -68,12 +69,20 @@ pub enum Notice {
     Suspects {
         node: NodeId,
         why: Suspicion,
+        /// The request whose timeout began the suspicion, if one did.
+        unanswered: Option<Unanswered>,
     },
+    /// Only gossip can come from a third node. Any other evidence is a response of `node` itself.
     Trusts {
         node: NodeId,
+        by: Evidence,
     },
     GossipRound {
         with: NodeId,
+    },
+    /// The node sends its heartbeat outside a gossip round. Only the log of gossip keeps it.
+    Greets {
+        to: NodeId,
     },
     /// This node learned, or was told, that another joined or left.
     MemberJoined {
@@ -158,6 +167,11 @@ impl Notice {
         }
     }
 
+    /// Whether the logs of events keep it.
+    pub fn is_logged(&self) -> bool {
+        !matches!(self, Notice::Detail(_) | Notice::Greets { .. })
+    }
+
     /// The request of this node that it speaks of.
     pub fn request(&self) -> Option<RequestId> {
         match self {
@@ -169,6 +183,16 @@ impl Notice {
             _ => None,
         }
     }
+}
+
+/// A request of the node that has timed out.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Unanswered {
+    /// One that it has sent for a client.
+    Request(RequestId),
+    /// A step of background work.
+    Step(Mechanism),
+    Probe,
 }
 
 /// On what evidence a node takes another for failed.

@@ -104,9 +104,9 @@ impl Outbox {
         self.detail(|| Detail::HandsOn { key: key.clone(), to, hint_for, cause });
     }
 
-    /// Removes the details, once the observer has read them.
+    /// Removes the notices that no log keeps, once the observer has read them.
     pub fn drop_details(&mut self) {
-        self.notices.retain(|notice| notice.detail().is_none());
+        self.notices.retain(Notice::is_logged);
     }
 
     pub fn is_empty(&self) -> bool {

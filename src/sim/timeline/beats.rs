@@ -156,7 +156,7 @@ impl Ahead {
             What::Noticed { notice: Notice::Suspects { node, .. }, .. } => {
                 Some(Topic::Belief { whom: *node, is_trusted: false })
             }
-            What::Noticed { notice: Notice::Trusts { node }, .. } => {
+            What::Noticed { notice: Notice::Trusts { node, .. }, .. } => {
                 Some(Topic::Belief { whom: *node, is_trusted: true })
             }
             What::Sent(_) | What::Delivered(_) | What::Lost { .. } | What::Woke { .. } => None,

@@ -162,7 +162,7 @@ impl World {
         let mut open = std::mem::take(&mut self.seen.open_requests);
         open.retain_mut(|request| match *notice {
             Notice::Suspects { node, .. } => request.disconnect(at, node),
-            Notice::Trusts { node } => {
+            Notice::Trusts { node, .. } => {
                 let is_coordinator = at == request.coordinator();
                 request.situation.suspected.retain(|&other| !is_coordinator || other != node);
                 true

@@ -4,7 +4,6 @@ use wasm_bindgen::prelude::*;
 
 use super::Peer;
 use crate::base::blob::Key;
-use crate::base::id::NodeId;
 use crate::inspect::observer::{Query, describe_packet, dot_of, newest, watch};
 use crate::inspect::peer::PeerView;
 use crate::wasm::{clock, said, to_js};
@@ -30,11 +29,21 @@ impl Peer {
         to_js(&PeerView::new(&self.host).report(clock::now().monotonic, &query))
     }
 
-    /// Returns what the node has learned about another, from an event on, and records that node's
-    /// heartbeats for the next five seconds.
+    /// Returns what the node has learned about the others, from an event on. It records the
+    /// heartbeats of `about` for the next five seconds.
     #[wasm_bindgen(js_name = followGossip, unchecked_return_type = "GossipReport")]
-    pub fn follow_gossip(&mut self, about: u32, from_event: f64) -> Result<JsValue, JsError> {
-        to_js(&self.host.follow_gossip(clock::now().monotonic, NodeId(about), from_event as u64))
+    pub fn follow_gossip(
+        &mut self,
+        about: &[u32],
+        from_event: f64,
+        has_tables: bool,
+    ) -> Result<JsValue, JsError> {
+        to_js(&self.host.follow_gossip(
+            clock::now().monotonic,
+            about,
+            from_event as u64,
+            has_tables,
+        ))
     }
 
     /// Describes the messages of requests and handoffs in a packet. Background work has none.

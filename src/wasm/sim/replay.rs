@@ -6,8 +6,8 @@ use wasm_bindgen::prelude::*;
 
 use super::Sim;
 use crate::base::blob::Key;
-use crate::base::id::NodeId;
 use crate::base::time::Instant;
+use crate::observer::gossip::Subject;
 use crate::sim::world::replay::{
     self, ExampleSearch, GossipRecorder, KeyRecorder, Recorder, RecoveryRecorder, Wanted,
 };
@@ -89,10 +89,12 @@ impl Sim {
         self.replay(from_ms, Recorder::Recovery(RecoveryRecorder::starting(from_ms)))
     }
 
-    /// Records what the nodes learn about one of them.
+    /// Records what the nodes learn about one of them. With a key, it also records their opinions
+    /// of that node, which must have failed by `from_ms`.
     #[wasm_bindgen(js_name = traceGossip)]
-    pub fn trace_gossip(&self, about: u32, from_ms: f64) -> Replay {
-        self.replay(from_ms, Recorder::Gossip(GossipRecorder::new(self.world(), NodeId(about))))
+    pub fn trace_gossip(&self, about: u32, from_ms: f64, key: Option<String>) -> Replay {
+        let subject = Subject { node: about, failed_ms: from_ms, key };
+        self.replay(from_ms, Recorder::Gossip(GossipRecorder::new(self.world(), subject)))
     }
 
     fn replay(&self, from_ms: f64, recorder: Recorder) -> Replay {

@@ -12,6 +12,11 @@ export interface Abandoned {
     partitions: number;
 }
 
+/**
+ * `unknown` is a real node that does not report, and `left` may also be yet to join.
+ */
+export type Absence = "crashed" | "paused" | "left" | "unknown";
+
 export type ActionKind = "kill" | "erase" | "restore" | "pause" | "slow" | "skew" | "full-disk" | "failing-disk" | "slow-disk" | "cut" | "clog" | "message" | "latency" | "loss" | "duplicates" | "damage" | "join" | "leave" | "restart" | "resume" | "repair-disk" | "reconnect" | "heal" | "workload" | "shop" | "traffic";
 
 /**
@@ -327,6 +332,8 @@ export interface GossipCall {
     heartbeat: Heartbeat;
 }
 
+export type GossipEntry = GossipEvent | GossipFaults;
+
 export interface GossipEvent {
     at_ms: number;
     node: number;
@@ -348,26 +355,67 @@ export interface GossipEvent {
      * The exchange of that message, or the one that a greeting begins.
      */
     call?: GossipCall;
+    /**
+     * The key of a delivery.
+     */
+    key?: string;
+    /**
+     * The observer adds it, because only the caller knows a greeting from gossip.
+     */
+    means?: Means;
 }
 
-export type GossipEventKind = "heartbeat" | "greeting" | "join" | "leave" | "suspect" | "trust";
+export type GossipEventKind = "heartbeat" | "greeting" | "delivery" | "join" | "leave" | "suspect" | "trust";
 
 /**
- * The simulated machines and the network, from a time on.
+ * An exchange that a node has begun, in a gossip round or as a greeting.
+ */
+export interface GossipExchange {
+    from: number;
+    to: number;
+    age_ms: number;
+    is_greeting: boolean;
+}
+
+/**
+ * The faults in effect from a time on.
  */
 export interface GossipFaults {
+    kind: 'faults';
     at_ms: number;
-    machines: NodeState[];
+    /**
+     * By the node's number.
+     */
+    down: Record<number, Absence>;
     cuts: Cut[];
 }
 
 /**
- * What one real node has recorded.
+ * What an observer asks of one real node.
+ */
+export interface GossipQuery {
+    /**
+     * The nodes whose heartbeats it is to record.
+     */
+    about: number[];
+    incarnation: number;
+    fromEvent: number;
+    hasTables: boolean;
+}
+
+/**
+ * What one node has recorded. Ages are measured by its own clock, which a hold stops.
  */
 export interface GossipReport {
     rules: GossipRules;
+    heartbeat: Heartbeat;
     events: GossipEvent[];
     next_event: number;
+    /**
+     * These two tables are empty unless the query asks for them.
+     */
+    heartbeats: HeartbeatRow[];
+    exchanges: GossipExchange[];
 }
 
 export interface GossipRules {
@@ -384,12 +432,22 @@ export interface GossipRules {
 }
 
 /**
- * What all simulated nodes have recorded.
+ * The next part of the record about one node. A cause comes before its effect.
  */
 export interface GossipTrace {
-    rules: GossipRules;
-    events: GossipEvent[];
-    faults: GossipFaults[];
+    entries: GossipEntry[];
+    /**
+     * The time up to which the record is now complete.
+     */
+    to_ms: number;
+    /**
+     * Absent until a node has reported them.
+     */
+    rules?: GossipRules;
+    /**
+     * Each change of an opinion, in a simulated run that follows a key.
+     */
+    opinions: NodeOpinion[];
 }
 
 /**
@@ -512,6 +570,19 @@ export type HealthStatus = "healthy" | "degraded" | "recovering" | "unknown";
 export interface Heartbeat {
     incarnation: number;
     number: number;
+}
+
+/**
+ * A row of a node's table of heartbeats.
+ */
+export interface HeartbeatRow {
+    node: number;
+    heartbeat: Heartbeat;
+    /**
+     * The time since a newer heartbeat or a response arrived.
+     */
+    age_ms: number;
+    is_suspected: boolean;
 }
 
 export interface HintCounts {
@@ -1003,6 +1074,11 @@ export interface LostWrite {
 }
 
 /**
+ * How news has reached a node. `message` is any other, or one whose sender has not reported it.
+ */
+export type Means = "gossip" | "greeting" | "probe" | "message" | "command" | "unrecorded";
+
+/**
  * One node of a ring, as another sees it.
  */
 export interface MemberStatus {
@@ -1115,6 +1191,34 @@ export interface NodeMoves {
      */
     to_new: number;
     to_old: number;
+}
+
+/**
+ * What one node thinks of a followed node at a time.
+ */
+export interface NodeOpinion {
+    node: number;
+    at_ms: number;
+    /**
+     * False until the node has reported its opinion, and the caller any exchange that changed it.
+     */
+    is_reported: boolean;
+    /**
+     * How old its news of that node is, if it has any.
+     */
+    age_ms: number | null;
+    /**
+     * The event that began its suspicion.
+     */
+    suspicion: GossipEvent | null;
+    /**
+     * The event that ended its suspicion after the failure.
+     */
+    trust: GossipEvent | null;
+    /**
+     * When it last delivered a hinted replica of the followed key to that node.
+     */
+    delivered_ms: number | null;
 }
 
 export interface NodeProbe {

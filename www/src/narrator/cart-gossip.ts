@@ -6,22 +6,20 @@
 import { ROUNDING_MS } from '../engine/actions';
 import { hasLeft } from '../engine/members';
 import type { Snapshot } from '../engine/protocol';
-import type { GossipRules, GossipTrace } from '../engine/types';
+import type { GossipRules, GossipTrace, NodeOpinion } from '../engine/types';
 import { CART } from '../state/content/scenarios';
 import {
   byInterest,
   type Detection,
   EXCHANGE_MS,
   type Followed,
+  followedOf,
   isSuspectedByAll,
   limitOf,
   type Outage,
-  opinionOf,
 } from '../state/detection';
-import { Knowledge } from '../state/gossip-knowledge';
 import { AHEAD_MS, type Engine } from '../state/outlook/outlook';
 import type { RunView } from '../state/run-store';
-import { entriesOf, type GossipEntry } from '../state/shop/gossip';
 import { Cart } from './cart';
 
 /** The record reaches back this far from a node's return, or else from the present. */
@@ -30,18 +28,15 @@ const BEHIND_MS = 30_000;
 const COMMAND_MS = 0.1;
 /** The news of a return is drawn for this long, which plays slowly. */
 const ARRIVAL_MS = 10;
-/** A dead node's last messages have landed after this time. */
-const LANDED_MS = 200;
 
 interface Kill extends Outage {
   hasLostDisk: boolean;
 }
 
 interface Track extends Kill {
-  entries: GossipEntry[];
-  rules: GossipRules;
-  /** By node: when it had last heard of the victim, at the kill and once its last messages had landed. */
-  heard: number[][];
+  /** Each change of an opinion, in the order of time. */
+  opinions: NodeOpinion[];
+  rules?: GossipRules;
 }
 
 /** The time from a kill until every running node suspects its victim. */
@@ -85,17 +80,8 @@ export function passageKill(run: RunView, cart: Cart): Kill | undefined {
   return isLatest && isOnlyFault && !hitsRequest(kill, cart) ? kill : undefined;
 }
 
-/** The record has only heartbeats, but a response is news of a node too. So this asks the detectors. */
-async function lastHeard(run: RunView, session: Engine, outage: Outage): Promise<number[][]> {
-  const times = [outage.from_ms, Math.min(run.frame.until, outage.from_ms + LANDED_MS)] as const;
-  const questions = [['ages'], ['seek', times[1]], ['ages']] as const;
-  const answers = await session.ask('peek', { from_ms: times[0], questions });
-  const tables = [answers[0], answers[2]] as (number | null)[][][];
-  const about = run.nodeIndex(outage.name);
-  return Array.from({ length: run.frame.nodes }, (_, node) =>
-    times.map((ms, at) => ms - (tables[at]?.[node]?.[about] ?? Infinity)),
-  );
-}
+const opinionAt = ({ opinions }: Track, node: number, at_ms: number): NodeOpinion | undefined =>
+  opinions.findLast((it) => it.node === node && it.at_ms <= at_ms + ROUNDING_MS);
 
 export class CartGossip {
   private constructor(
@@ -113,14 +99,12 @@ export class CartGossip {
     const tracks: Track[] = [];
     for (const outage of outages) {
       const from_ms = Math.max(outage.from_ms, (outage.to_ms ?? now) - BEHIND_MS);
-      const start = ['traceGossip', run.nodeIndex(outage.name), from_ms] as const;
+      const start = ['traceGossip', run.nodeIndex(outage.name), from_ms, CART] as const;
       let progress = await session.ask('replay', { slot: 'outlook', start: [...start], to_ms });
       while (progress.result === undefined)
         progress = await session.ask('replay', { slot: 'outlook', to_ms });
       const trace = progress.result as GossipTrace | null;
-      if (!trace) continue;
-      const heard = await lastHeard(run, session, outage);
-      tracks.push({ ...outage, entries: entriesOf(trace, frame.nodes), rules: trace.rules, heard });
+      if (trace) tracks.push({ ...outage, opinions: trace.opinions, rules: trace.rules });
     }
     return new CartGossip(run, tracks, to_ms);
   }
@@ -152,50 +136,44 @@ export class CartGossip {
     const [track] = this.tracks;
     if (!kill || track?.name !== kill.name || !limitOf(track.rules)) return undefined;
     const { name, hasLostDisk, from_ms } = kill;
-    const knowledge = new Knowledge(this.run.nodeIndex(name));
     const running = cart.nodes('up').map((node) => this.run.nodeIndex(node));
-    const last = track.entries.find((entry) => {
-      knowledge.apply(entry);
-      return running.length > 0 && running.every((node) => knowledge.suspicions.has(node));
-    });
+    const last = track.opinions.find(
+      ({ at_ms, suspicion }) =>
+        suspicion &&
+        running.length > 0 &&
+        running.every((node) => opinionAt(track, node, at_ms)?.suspicion),
+    );
     return last && { node: name, hasLostDisk, from_ms, to_ms: last.at_ms + COMMAND_MS };
   }
 
   /** Returns the spans in which the news of a return is drawn arriving, once at each node. */
   get arrivals(): [number, number][] {
-    return this.tracks.flatMap(({ entries, to_ms = Infinity }) => {
-      const trusts = entries.filter(({ kind, at_ms }) => kind === 'trust' && at_ms >= to_ms);
-      const nodeOf = (entry: GossipEntry) => entry.kind !== 'faults' && entry.node;
+    return this.tracks.flatMap(({ opinions, to_ms = Infinity }) => {
+      const trusts = opinions.flatMap(({ trust }) => (trust && trust.at_ms >= to_ms ? trust : []));
       return trusts
-        .filter((one) => one === trusts.find((other) => nodeOf(other) === nodeOf(one)))
+        .filter((one) => one === trusts.find(({ node }) => node === one.node))
         .map(({ at_ms }): [number, number] => [at_ms, at_ms + ARRIVAL_MS]);
     });
   }
 
-  #followed({ name, from_ms, to_ms, entries, heard }: Track, cart: Cart): Followed {
+  #followed(track: Track, cart: Cart): Followed {
     const { run } = this;
     const { now } = cart.snap;
-    const about = run.nodeIndex(name);
-    const knowledge = new Knowledge(about);
-    for (const entry of entries) if (entry.at_ms <= now + ROUNDING_MS) knowledge.apply(entry);
-    const nameOf = (node: number): string => run.nodeName(node);
-    const reading = { knowledge, from_ms, nameOf, ageOf: (at_ms: number) => now - at_ms };
-    const opinions = cart
-      .nodes('up')
-      .filter((node) => node !== name)
-      .map((node) => {
-        const opinion = opinionOf(run.nodeIndex(node), reading);
-        if (opinion.age_ms === undefined) return opinion;
-        const ages = (heard[run.nodeIndex(node)] ?? []).map((at_ms) => now - at_ms);
-        return { ...opinion, age_ms: Math.min(opinion.age_ms, ...ages.filter((age) => age >= 0)) };
-      });
-    const holders = run.marks.flatMap(({ kind, key, peer, node = -1, at_ms }) =>
-      kind === 'hint-delivered' && key === CART && peer === about && at_ms >= (to_ms ?? Infinity)
-        ? nameOf(node)
-        : [],
-    );
-    const isDown = !cart.isUp(name);
-    return { name, isDown, recorded_ms: now, opinions, deliveredBy: [...new Set(holders)] };
+    const { name, to_ms = Infinity } = track;
+    const others = cart.nodes('up').filter((node) => node !== name);
+    const answers = others
+      .flatMap((node) => opinionAt(track, run.nodeIndex(node), now) ?? [])
+      .map(({ at_ms, age_ms, delivered_ms, ...rest }) => ({
+        ...rest,
+        at_ms: now,
+        age_ms: age_ms === null ? null : Math.max(0, age_ms + now - at_ms),
+        // A handoff just before the failure may be acknowledged after it.
+        delivered_ms: delivered_ms !== null && delivered_ms >= to_ms ? delivered_ms : null,
+      }));
+    return {
+      ...followedOf(track, answers, (node) => run.nodeName(node)),
+      isDown: !cart.isUp(name),
+    };
   }
 }
 

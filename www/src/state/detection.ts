@@ -1,10 +1,9 @@
 /**
- * Failure detection on the ring of Ann's cart, at one moment. It is a view of the gossip record,
- * which the narrator and the drawing both read. Nodes are given by their names.
+ * Failure detection on the ring of Ann's cart, at one moment. It is a view of the observer's
+ * answers, which the narrator and the drawing both read. Nodes are given by their names.
  */
 
-import type { GossipRules } from '../engine/types';
-import type { Knowledge, Means } from './gossip-knowledge';
+import type { GossipRules, Means, NodeOpinion } from '../engine/types';
 
 /** What has ended a suspicion. */
 export interface Trust {
@@ -21,7 +20,7 @@ export interface Opinion {
   age_ms?: number;
   suspicion?: { at_ms: number; isTimeout: boolean };
   trust?: Trust;
-  /** Set if a real node has reported a change of opinion, but not yet its cause. */
+  /** Set if a real node has not reported its opinion, or the cause of that is not reported yet. */
   isPending?: boolean;
 }
 
@@ -89,31 +88,30 @@ export function byInterest<O extends Outage>(
 export const limitOf = (rules: GossipRules | undefined): number | undefined =>
   rules?.judges_age && !rules.is_adaptive ? rules.suspect_after_ms : undefined;
 
-export interface Reading {
-  knowledge: Knowledge;
-  /** When the followed node went down. */
-  from_ms: number;
-  nameOf(node: number): string;
-  /** Returns the time that has passed for the nodes since a moment of the record. */
-  ageOf(at_ms: number): number;
-}
-
-export function opinionOf(node: number, { knowledge, from_ms, nameOf, ageOf }: Reading): Opinion {
-  const news = knowledge.heartbeats.get(node);
-  // A node that has restarted since the failure has forgotten its news.
-  const hasNews = news && (news.heartbeat.incarnation > 0 || news.at_ms <= from_ms);
-  const suspicion = knowledge.suspicions.get(node);
-  const trust = knowledge.trusts.get(node);
-  return {
+/** Names the nodes in the observer's answers about one outage. */
+export function followedOf(
+  { name, to_ms }: Outage,
+  answers: readonly NodeOpinion[],
+  nameOf: (node: number) => string,
+): Followed {
+  const opinions = answers.map(({ node, age_ms, suspicion, trust, is_reported }) => ({
     node: nameOf(node),
-    age_ms: hasNews ? Math.max(0, ageOf(news.at_ms)) : undefined,
-    suspicion: suspicion && { at_ms: suspicion.at_ms, isTimeout: suspicion.by === 'timeout' },
-    trust: trust && {
-      at_ms: trust.at_ms,
-      means: knowledge.meansOf(trust),
-      from: nameOf(trust.from ?? knowledge.about),
-    },
-  };
+    age_ms: age_ms ?? undefined,
+    suspicion: suspicion
+      ? { at_ms: suspicion.at_ms, isTimeout: suspicion.by === 'timeout' }
+      : undefined,
+    trust: trust
+      ? {
+          at_ms: trust.at_ms,
+          means: trust.means ?? 'unrecorded',
+          from: nameOf(trust.from ?? trust.about),
+        }
+      : undefined,
+    isPending: !is_reported,
+  }));
+  const deliveredBy = answers.flatMap((it) => (it.delivered_ms === null ? [] : nameOf(it.node)));
+  const recorded_ms = Math.min(...answers.map(({ at_ms }) => at_ms));
+  return { name, isDown: to_ms === undefined, recorded_ms, opinions, deliveredBy };
 }
 
 export const suspectersOf = ({ opinions }: Followed): string[] =>

@@ -1,10 +1,13 @@
 //! Collects, during a replay, what every simulated node learns about one of them.
 
-use crate::api::gossip::GossipEvent;
+use std::rc::Rc;
+
+use crate::api::gossip::GossipReport;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::gossip_log::GossipLog;
 use crate::node::NodeView;
+use crate::protocol::config::Config;
 use crate::protocol::message::{Input, Outbox};
 use crate::sim::world::World;
 
@@ -13,15 +16,19 @@ const FOREVER: Instant = Instant(u64::MAX);
 #[derive(Clone, Debug)]
 pub(in crate::sim::world) struct GossipTap {
     about: NodeId,
+    has_tables: bool,
+    config: Rc<Config>,
     logs: Vec<GossipLog>,
     /// The replay empties it after each event.
-    pub events: Vec<GossipEvent>,
+    pub reports: Vec<(NodeId, GossipReport)>,
 }
 
 impl GossipTap {
     /// Begins with what the nodes know at present.
-    pub fn starting(world: &World, about: NodeId) -> GossipTap {
-        let mut tap = GossipTap { about, logs: Vec::new(), events: Vec::new() };
+    pub fn starting(world: &World, about: NodeId, has_tables: bool) -> GossipTap {
+        let config = Rc::new(world.config().clone());
+        let mut tap =
+            GossipTap { about, has_tables, config, logs: Vec::new(), reports: Vec::new() };
         for node in world.nodes() {
             if let Some(view) = world.view(node) {
                 tap.on_output(node, world.now, &Outbox::default(), view);
@@ -40,8 +47,8 @@ impl GossipTap {
         let first = log.next_id();
         log.watch(about, at, FOREVER, view);
         log.on_output(at, out, view);
-        let events = log.events(about, first);
-        self.events.extend(events);
+        let report = self.logs[node.index()].report(at, first, self.has_tables, view, &self.config);
+        self.reports.push((node, report));
     }
 
     fn log(&mut self, node: NodeId) -> &mut GossipLog {

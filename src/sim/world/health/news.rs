@@ -37,7 +37,7 @@ impl NewsTable {
             Notice::MemberJoined { node } => (NewsKind::Join, node),
             Notice::MemberLeft { node } => (NewsKind::Leave, node),
             Notice::Suspects { node, .. } => (NewsKind::Failure, node),
-            Notice::Trusts { node } => (NewsKind::Recovery, node),
+            Notice::Trusts { node, .. } => (NewsKind::Recovery, node),
             _ => return,
         };
         let evidence = self.tracker(node).of(notice);

@@ -83,6 +83,6 @@ impl Tap {
         self.lacking.clear();
         self.unseen.clear();
         self.returned.clear();
-        self.gossip.iter_mut().for_each(|gossip| gossip.events.clear());
+        self.gossip.iter_mut().for_each(|gossip| gossip.reports.clear());
     }
 }

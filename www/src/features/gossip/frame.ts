@@ -1,7 +1,7 @@
 /** One still picture of a spread. The drawing, the counts and the sentence are all made from it. */
 
-import type { GossipEvent, GossipRules } from '../../engine/types';
-import type { Knowledge, Means } from '../../state/gossip-knowledge';
+import type { GossipEvent, GossipRules, Means } from '../../engine/types';
+import type { Knowledge } from '../../state/gossip-knowledge';
 import type { Absence, Faults, GossipNode } from '../../state/shop/gossip';
 import type { Spread, SpreadKind } from './spread';
 
@@ -79,8 +79,8 @@ export function frameOf({ subject, members, knowledge, spread, fresh, ...rest }:
     };
   };
   const hearings = [...spread.heard.values()].map((event): Hearing => {
-    const { node, at_ms, from, call, heartbeat } = event;
-    const [means, isFresh] = [knowledge.meansOf(event), fresh.includes(event)];
+    const { node, at_ms, from, call, heartbeat, means = 'unrecorded' } = event;
+    const isFresh = fresh.includes(event);
     return { node, at_ms, from, means, isFresh, caller: call?.caller, number: heartbeat.number };
   });
   // A node that is leaving still gossips.

@@ -116,7 +116,8 @@ export class Sequence {
     if (isOwn && !this.#spread.heard.has(this.subject.id)) {
       // A real node may be killed before it has reported the number that it has sent.
       const { kind, about, at_ms, heartbeat } = first;
-      this.#pending.unshift({ kind, about, at_ms, heartbeat, node: about, by: 'command' });
+      const cause = { by: 'command', means: 'command' } as const;
+      this.#pending.unshift({ kind, about, at_ms, heartbeat, node: about, ...cause });
     }
     const opening = this.#pending[0] as GossipEvent;
     this.#skip(1);
@@ -172,8 +173,7 @@ export class Sequence {
 
   async #nextHearings(): Promise<Frame | null> {
     const fresh: GossipEvent[] = [];
-    const isGreeting = (event?: GossipEvent) =>
-      event && this.#knowledge.meansOf(event) === 'greeting';
+    const isGreeting = (event?: GossipEvent) => event?.means === 'greeting';
     let frame = this.#frame('spreading');
     const frames = this.#isLastHeartbeat ? LAST_HEARTBEAT_FRAMES : FRAMES;
     const size = Math.ceil(frame.audience.length / frames);

@@ -9,7 +9,6 @@ import {
   areSameFaults,
   type Batch,
   type Change,
-  entriesOf,
   type Faults,
   type GossipNode,
   type Recording,
@@ -89,7 +88,7 @@ export class SimulatedGossip implements GossipRing {
         script === run.kept ? undefined : ['traceGossip', about, start_ms];
       script = run.kept;
       const { rules, ...trace } = await this.#replay(start, to_ms);
-      const entries = entriesOf(trace, run.frame.nodes).filter((entry) => {
+      const entries = trace.entries.filter((entry) => {
         if (start && entry.at_ms < last.to_ms - ROUNDING_MS) return false;
         if (entry.kind !== 'faults') return true;
         const isChange = !areSameFaults(faults, entry);

@@ -1,7 +1,7 @@
 /** The sentence, the count and the legend of a frame. */
 
 import { listed } from '../../../shared/prose.ts';
-import type { Means } from '../../state/gossip-knowledge';
+import type { Means } from '../../engine/types';
 import type { Absence } from '../../state/shop/gossip';
 import { count, duration } from '../../state/text';
 import { clause } from '../../ui/node-groups';

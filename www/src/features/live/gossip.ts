@@ -1,8 +1,6 @@
 /** Presents a live ring to the picture of gossip, and remembers the changes that it can replay. */
 
-import { faultsOf } from '../../live/observing/faults';
-import { GossipLogs } from '../../live/observing/gossip-logs';
-import type { GossipRecording } from '../../live/observing/gossip-recording';
+import { faultsOf, runningIds } from '../../live/observing/faults';
 import { channelsOf } from '../../live/observing/transports';
 import type { LiveRing } from '../../live/ring';
 import {
@@ -35,11 +33,10 @@ export class LiveGossip implements GossipRing {
   #changedAt = 0;
   /** When a report last showed the present members. A hidden page gets none. */
   #reportedAt = 0;
-  #recording: GossipRecording | undefined;
-  readonly #logs: GossipLogs;
+  /** Only the latest recording may read, because the observer returns each entry once. */
+  #recording: Recording | undefined;
 
   constructor(private readonly live: LiveRing) {
-    this.#logs = new GossipLogs(live);
     live.on('reported', () => this.#observe());
   }
 
@@ -72,19 +69,17 @@ export class LiveGossip implements GossipRing {
     }
     this.#reportedAt = Math.max(0, ...members.map(({ observed }) => observed?.reportedAt ?? 0));
     const faults = faultsOf(members, this.#faults.at(-1));
-    this.#logs.onReported();
     if (areSameFaults(this.#faults.at(-1), faults)) return;
     // A kill by a key or a script was never on offer, but its node's last heartbeat may still spread.
     const recent = this.#failures().filter(({ from_ms }) => from_ms > at_ms - TOGETHER_MS);
     const killed = members.filter(
       ({ id, state }) => state === 'killed' && this.#faults.at(-1)?.down[id] !== 'crashed',
     );
-    const isRecorded = [...recent, ...killed].some(({ id }) => this.#logs.has(id));
+    const isRecorded = [...recent, ...killed].some(({ id }) => this.#hasHeartbeats(id));
     if (killed[0] && !isRecorded) this.expectKill(killed[0].name);
-    this.#logs.onFaults(faults);
+    this.live.reports?.observer.onGossipFaults(faults);
     // Nodes that are still starting have no fault.
     this.#faults = [...(isSettled ? this.#faults : []), faults].slice(-FAULTS_MAX);
-    this.#recording?.onFaults(faults);
   }
 
   now(): number {
@@ -114,7 +109,7 @@ export class LiveGossip implements GossipRing {
     const latest_ms = all.at(-1)?.from_ms ?? 0;
     // Of a data centre's nodes, the one that has been recorded from before its kill shows the most.
     const together = all.filter(({ from_ms }) => from_ms > latest_ms - TOGETHER_MS);
-    const failure = together.findLast(({ id }) => this.#logs.has(id)) ?? all.at(-1);
+    const failure = together.findLast(({ id }) => this.#hasHeartbeats(id)) ?? all.at(-1);
     if (!failure) return undefined;
     // A node that only the page cannot reach may still be sending heartbeats.
     const kind = failure.absence === 'crashed' ? 'failure' : 'fault';
@@ -123,9 +118,13 @@ export class LiveGossip implements GossipRing {
 
   /** Asks the nodes to record this one's heartbeats, so that its failure can be replayed. */
   expectKill(name: string): void {
-    const { isSettled, room } = this.live;
+    const { isSettled, room, reports } = this.live;
     const member = this.live.member(name);
-    if (member && isSettled && !room) this.#logs.expectKill(member.id);
+    if (member && isSettled && !room) reports?.observer.watchHeartbeats(member.id, this.now());
+  }
+
+  #hasHeartbeats(node: number): boolean {
+    return this.live.reports?.observer.hasHeartbeats(node) ?? false;
   }
 
   /** Returns the members that are down, in the order of their failures. */
@@ -144,15 +143,22 @@ export class LiveGossip implements GossipRing {
       0,
       this.#faults.findLastIndex(({ at_ms }) => at_ms <= from_ms),
     );
-    const recording = this.#logs.follow(about, this.#faults.slice(first));
+    const { reports } = this.live;
+    reports?.observer.followGossip(about, this.#faults.slice(first), this.now());
+    reports?.keepPolling('gossip', true);
+    void reports?.refresh();
+    const recording: Recording = async () => {
+      const isOpen = reports && recording === this.#recording;
+      if (!isOpen) return { entries: [], to_ms: Number.NEGATIVE_INFINITY };
+      return reports.observer.readGossip(runningIds(this.live.members), this.now());
+    };
     this.#recording = recording;
-    void this.live.reports?.refresh();
-    return async () =>
-      recording.read(this.live.members.flatMap(({ id, state }) => (state === 'up' ? id : [])));
+    return recording;
   }
 
   release(): void {
     this.#recording = undefined;
-    this.#logs.release();
+    this.live.reports?.observer.followGossip(undefined, [], this.now());
+    this.live.reports?.keepPolling('gossip', false);
   }
 }

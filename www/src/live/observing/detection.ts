@@ -1,215 +1,89 @@
-/** Follows, in the nodes' own reports, how they notice the kill and the return of a member. */
+/** Chooses the outages that Ann's cart follows, and asks the observer how the nodes notice them. */
 
-import { DIGEST_KIND } from '../../engine/frame';
-import type { Reports, Step } from '../../engine/peer/reports';
-import type { GossipRules } from '../../engine/types';
+import type { Reports } from '../../engine/peer/reports';
 import { CART } from '../../state/content/scenarios';
 import {
   byInterest,
   type Detection,
   EXCHANGE_MS,
   type Followed,
+  followedOf,
   isSuspectedByAll,
   limitOf,
-  type Opinion,
   type Outage,
-  opinionOf,
 } from '../../state/detection';
-import { Knowledge } from '../../state/gossip-knowledge';
-import { areSameFaults, type Faults } from '../../state/shop/gossip';
-import { faultsOf } from './faults';
-import { GossipRecording } from './gossip-recording';
+import { runningIds } from './faults';
 import type { Member } from './members';
-import type { Replay } from './replay';
-
-/** A hold has stopped the nodes' clocks for `heldMs` in all, since `beganAt`. */
-export interface Hold {
-  readonly beganAt: number;
-  readonly heldMs: number;
-}
 
 interface WatchedRing {
   readonly reports: Reports | null;
   readonly members: readonly Member[];
-  readonly replay: Pick<Replay, 'handoff'>;
-  readonly held: Hold | undefined;
   readonly isSettled: boolean;
   /** Whether the picture is the one of Ann's cart. */
   readonly isNarrated: boolean;
 }
 
-interface Track extends Outage {
-  id: number;
-  recording: GossipRecording;
-  knowledge: Knowledge;
-  recorded_ms: number;
-  deliveredBy: Set<string>;
-  isListening: boolean;
-}
-
-const HOLDS_MAX = 64;
-const EXCHANGES_MAX = 128;
 /** The news of a return is drawn for this long. */
 const ARRIVAL_MS = 3_000;
 
+/** Whether every node has reported its final opinion. */
+const isAtRest = ({ isDown, opinions }: Followed): boolean =>
+  opinions.every(({ isPending, suspicion }) => !isPending && Boolean(suspicion) === isDown);
+
 export class LiveDetection {
   /** Each member's latest outage, since the last kill that found all nodes up. */
-  readonly #tracks = new Map<number, Track>();
-  #followed: Track[] = [];
-  #faults: Faults | undefined;
-  #rules: GossipRules | undefined;
-  #holds: Hold[] = [];
-  #exchanges: { from: number; to: number; at_ms: number }[] = [];
+  #outages: (Outage & { id: number })[] = [];
+  #answers: Omit<Detection, 'recent_ms'> = { followed: [], exchanges: [] };
 
   constructor(private readonly live: WatchedRing) {}
 
   get current(): Detection | undefined {
-    if (!this.live.isNarrated) return undefined;
-    const followed = this.#followed.map((track) => this.#followedOf(track));
-    const [first] = followed;
-    const limit_ms = limitOf(this.#rules);
-    const isSilent = first?.isDown && limit_ms && !isSuspectedByAll(first);
-    const exchanges = this.#exchanges
-      .map(({ from, to, at_ms }) => ({
-        from: this.#nameOf(from),
-        to: this.#nameOf(to),
-        age_ms: this.#ageOf(at_ms),
-      }))
-      .filter(({ age_ms }) => age_ms < EXCHANGE_MS);
     const recent_ms = performance.now() - ARRIVAL_MS;
-    return { followed, silent: isSilent ? first : undefined, limit_ms, exchanges, recent_ms };
+    return this.live.isNarrated ? { ...this.#answers, recent_ms } : undefined;
   }
 
   /** Whether the picture has this member's marks. */
   follows(name: string): boolean {
-    return this.#followed.some((track) => track.name === name);
-  }
-
-  /** Takes one node's events. */
-  onSteps(steps: readonly Step[]): void {
-    if (this.#followed.length === 0) return;
-    const sends = steps.flatMap(({ node, at, event: { detail } }) =>
-      detail.type === 'send'
-        ? { from: node, to: detail.message.peer, kind: detail.message.kind, at_ms: at }
-        : [],
-    );
-    // A greeting is the same message, but a probe of its running receiver goes with it.
-    const isGreeting = ({ to, at_ms }: (typeof sends)[number]): boolean =>
-      !(to in (this.#faults?.down ?? {})) &&
-      sends.some((other) => other.to === to && other.at_ms === at_ms && other.kind !== DIGEST_KIND);
-    const exchanges = sends.filter((send) => send.kind === DIGEST_KIND && !isGreeting(send));
-    this.#exchanges = [...this.#exchanges, ...exchanges].slice(-EXCHANGES_MAX);
+    return this.#answers.followed.some((one) => one.name === name);
   }
 
   /** Call it when the members have reported. */
   update(): void {
-    const { members, held, isSettled, isNarrated } = this.live;
-    if (!isSettled) return;
-    if (held && this.#holds.at(-1) !== held) this.#holds = [...this.#holds, held].slice(-HOLDS_MAX);
-    this.#noteFaults();
-    const replicas = members.find(({ observed }) => observed?.key?.key === CART)?.observed?.key;
-    const names = replicas?.replicas.map(this.#nameOf) ?? [];
-    this.#followed = isNarrated ? byInterest([...this.#tracks.values()], names) : [];
-    for (const track of this.#followed) this.#read(track);
-    for (const track of this.#tracks.values())
-      this.#listen(track, this.#followed.includes(track) && !this.#isAtRest(track));
+    const { reports, members, isSettled, isNarrated } = this.live;
+    if (!reports || !isSettled) return;
+    this.#noteOutages();
+    const { observer, names } = reports;
+    const nameOf = (id: number): string => names.get(id) ?? 'another node';
+    const key = members.find(({ observed }) => observed?.key?.key === CART)?.observed?.key;
+    const outages = isNarrated ? byInterest(this.#outages, key?.replicas.map(nameOf) ?? []) : [];
+    const running = runningIds(members);
+    const followed = outages.map((outage) =>
+      followedOf(outage, observer.opinions(outage.id, outage.from_ms, CART, running), nameOf),
+    );
+    observer.askForGossipTables(followed.length > 0);
+    reports.keepPolling('detection', !followed.every(isAtRest));
+    const [first] = followed;
+    const limit_ms = first && limitOf(observer.gossipRules() ?? undefined);
+    const silent = first?.isDown && limit_ms && !isSuspectedByAll(first) ? first : undefined;
+    const exchanges = (silent ? observer.exchanges(running) : [])
+      .filter(({ is_greeting, age_ms }) => !is_greeting && age_ms < EXCHANGE_MS)
+      .map(({ from, to, age_ms }) => ({ from: nameOf(from), to: nameOf(to), age_ms }));
+    this.#answers = { followed, silent, limit_ms, exchanges };
   }
 
-  #noteFaults(): void {
+  #noteOutages(): void {
     const { members } = this.live;
-    const faults = faultsOf(members, this.#faults);
-    const isMember = ({ id }: Track): boolean => members.some((member) => member.id === id);
-    for (const track of this.#tracks.values()) if (!isMember(track)) this.#drop(track);
-    if (areSameFaults(this.#faults, faults)) return;
-    const killed = members.filter(
-      ({ id }) => faults.down[id] === 'crashed' && this.#faults?.down[id] !== 'crashed',
+    const now = performance.now();
+    const stateOf = (id: number) => members.find((member) => member.id === id)?.state;
+    const before = this.#outages.filter(({ id }) => stateOf(id));
+    const lasting = before.filter(({ to_ms }) => to_ms === undefined);
+    const killed = members
+      .filter(({ id, state }) => state === 'killed' && !lasting.some((it) => it.id === id))
+      .map(({ id, name }) => ({ id, name, from_ms: now }));
+    for (const outage of lasting) if (stateOf(outage.id) === 'up') outage.to_ms = now;
+    const kept = before.filter(
+      ({ id }) => !killed.some((it) => lasting.length === 0 || it.id === id),
     );
-    const wereAllUp = [...this.#tracks.values()].every(({ to_ms }) => to_ms !== undefined);
-    this.#faults = faults;
-    for (const track of this.#tracks.values()) {
-      const isReplaced = killed.some(({ id }) => wereAllUp || id === track.id);
-      if (isReplaced) this.#drop(track);
-      else track.recording.onFaults(faults);
-      if (!(track.id in faults.down)) track.to_ms ??= faults.at_ms;
-    }
-    for (const { id, name } of killed) {
-      this.#tracks.set(id, {
-        id,
-        name,
-        from_ms: faults.at_ms,
-        recording: new GossipRecording(id, [faults]),
-        knowledge: new Knowledge(id),
-        recorded_ms: Number.NEGATIVE_INFINITY,
-        deliveredBy: new Set(),
-        isListening: false,
-      });
-    }
+    this.#outages = [...kept, ...killed];
   }
-
-  #drop(track: Track): void {
-    this.#listen(track, false);
-    this.#tracks.delete(track.id);
-  }
-
-  #listen(track: Track, isWanted: boolean): void {
-    if (track.isListening === isWanted) return;
-    track.isListening = isWanted;
-    this.live.reports?.listenToGossip(isWanted ? track.recording : undefined, `outage ${track.id}`);
-  }
-
-  #read(track: Track): void {
-    const { entries, to_ms, rules } = track.recording.read(this.#running.map(({ id }) => id));
-    for (const entry of entries) track.knowledge.apply(entry);
-    track.recorded_ms = to_ms;
-    this.#rules = rules ?? this.#rules;
-    const { handoff } = this.live.replay;
-    if (handoff?.key === CART && handoff.to === track.id && handoff.shownAt > track.from_ms)
-      track.deliveredBy.add(this.#nameOf(handoff.from));
-  }
-
-  /** Once the record has every node's final opinion, the nodes need not be asked for it. */
-  #isAtRest(track: Track): boolean {
-    const { isDown, opinions } = this.#followedOf(track);
-    return opinions.every(
-      ({ isPending, suspicion }) => !isPending && Boolean(suspicion) === isDown,
-    );
-  }
-
-  #followedOf(track: Track): Followed {
-    const { id, name, to_ms, recorded_ms, deliveredBy } = track;
-    const others = this.#running.filter((member) => member.id !== id);
-    const opinions = others.map((member) => this.#opinionOf(track, member));
-    return {
-      name,
-      isDown: to_ms === undefined,
-      recorded_ms,
-      opinions,
-      deliveredBy: [...deliveredBy],
-    };
-  }
-
-  /**
-   * The record waits for the slowest node, whereas a handoff is drawn from its holder's report alone.
-   * So a suspicion ends with that report, and no hint is seen to leave under a mark.
-   */
-  #opinionOf({ id, knowledge, from_ms, to_ms, recorded_ms }: Track, member: Member): Opinion {
-    const reading = { knowledge, from_ms, nameOf: this.#nameOf, ageOf: this.#ageOf };
-    const opinion = opinionOf(member.id, reading);
-    const suspects = member.observed?.report?.node?.suspects.includes(id) ?? false;
-    const isPending = suspects !== Boolean(opinion.suspicion) || recorded_ms < (to_ms ?? from_ms);
-    return { ...opinion, suspicion: suspects ? opinion.suspicion : undefined, isPending };
-  }
-
-  get #running(): Member[] {
-    return this.live.members.filter(({ state }) => state === 'up');
-  }
-
-  #nameOf = (id: number): string => this.live.reports?.names.get(id) ?? 'another node';
-
-  /** Leaves out the time for which the nodes' clocks have stood still since then. */
-  #ageOf = (at_ms: number): number => {
-    const heldSince = ({ beganAt, heldMs }: Hold): number =>
-      Math.max(0, heldMs - Math.max(0, at_ms - beganAt));
-    return this.#holds.reduce((age, hold) => age - heldSince(hold), performance.now() - at_ms);
-  };
 }

@@ -13,3 +13,6 @@ export function faultsOf(members: readonly Member[], before: Faults | undefined)
   const cuts = from.length > 0 ? [{ from, to, one_way: false }] : [];
   return { kind: 'faults', at_ms: performance.now(), cuts, down: Object.fromEntries(down) };
 }
+
+export const runningIds = (members: readonly Member[]): Uint32Array =>
+  Uint32Array.from(members.flatMap(({ id, state }) => (state === 'up' ? id : [])));

@@ -1,13 +1,8 @@
 /** What simulated and real rings record for the picture of gossip. Nodes are given by their ids. */
 
-import type {
-  Cut,
-  GossipEvent,
-  GossipFaults,
-  GossipRules,
-  GossipTrace,
-  Heartbeat,
-} from '../../engine/types';
+import type { GossipFaults as Faults, GossipTrace, Heartbeat } from '../../engine/types';
+
+export type { Absence, GossipEntry, GossipFaults as Faults } from '../../engine/types';
 
 /** What the picture follows: a node's heartbeat in the present, or the replay of earlier news. */
 export interface Topic {
@@ -52,26 +47,7 @@ export interface GossipNode {
   hasLeft?: boolean;
 }
 
-/** `unknown` is a real node that does not report, and `left` may also be yet to join. */
-export type Absence = 'crashed' | 'paused' | 'left' | 'unknown';
-
-/** The faults in effect from a time on. */
-export interface Faults {
-  kind: 'faults';
-  at_ms: number;
-  down: Readonly<Record<number, Absence>>;
-  cuts: readonly Cut[];
-}
-
-export type GossipEntry = GossipEvent | Faults;
-
-/** The next entries of a recording. A cause comes before its effect. */
-export interface Batch {
-  entries: GossipEntry[];
-  /** The time up to which the recording is now complete. */
-  to_ms: number;
-  /** Absent until a node has reported them. */
-  rules?: GossipRules;
+export interface Batch extends Omit<GossipTrace, 'opinions'> {
   /** Whether a simulated run has reached its time limit. */
   hasEnded?: boolean;
 }
@@ -89,14 +65,3 @@ export const isNewer = (one: Heartbeat, other: Heartbeat): boolean =>
 
 export const areSameFaults = (one: Faults | undefined, other: Faults): boolean =>
   JSON.stringify([one?.down, one?.cuts]) === JSON.stringify([other.down, other.cuts]);
-
-/** Returns a simulated ring's record in the order of time. `nodes` is the size of the ring. */
-export function entriesOf(trace: Omit<GossipTrace, 'rules'>, nodes: number): GossipEntry[] {
-  const faultsOf = ({ at_ms, machines, cuts }: GossipFaults): Faults => {
-    const states = Array.from({ length: nodes }, (_, node) => machines[node] ?? 'left');
-    const down = states.flatMap((state, node) => (state === 'up' ? [] : [[node, state]]));
-    return { kind: 'faults', at_ms, cuts, down: Object.fromEntries(down) };
-  };
-  // At one instant, a restart precedes the node's first step.
-  return [...trace.faults.map(faultsOf), ...trace.events].sort((a, b) => a.at_ms - b.at_ms);
-}

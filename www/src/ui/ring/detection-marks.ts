@@ -3,9 +3,9 @@
  * `detection.ts` draws them. Nodes are given by their names.
  */
 
+import type { Means } from '../../engine/types';
 import { CART } from '../../state/content/scenarios';
 import { type Detection, type Ends, type Exchange, suspectersOf } from '../../state/detection';
-import type { Means } from '../../state/gossip-knowledge';
 import type { RunView } from '../../state/run-store';
 import { focusOf } from './focus';
 

@@ -3,9 +3,10 @@ use std::collections::BTreeMap;
 use serde_json::json;
 
 use super::GossipRecorder;
-use crate::api::gossip::{GossipEvent, GossipEventKind as Kind, Heartbeat};
+use crate::api::gossip::{GossipEntry, GossipEvent, GossipEventKind as Kind, Heartbeat, Means};
 use crate::api::news::LearnedBy;
 use crate::base::id::NodeId;
+use crate::observer::gossip::Subject;
 use crate::protocol::message::Message;
 use crate::sim::log::What;
 use crate::sim::schedule::Envelope;
@@ -90,12 +91,15 @@ fn every_teller_has_sent_a_delivered_message_that_carried_the_news() {
         let delivered = deliveries(&mut unwatched);
         for about in [4, 12].map(NodeId) {
             let world = lossy_shop(seed);
-            let recorder = Recorder::Gossip(GossipRecorder::new(&world, about));
+            let subject = Subject { node: about.0, failed_ms: 0.0, key: None };
+            let recorder = Recorder::Gossip(GossipRecorder::new(&world, subject));
             let mut replay = Replay::new(world, at(0), recorder);
             assert!(replay.advance(at(END_MS), u64::MAX));
             assert_eq!(replay.world.digest(), unwatched.digest());
             let Recorder::Gossip(recorder) = replay.recorder() else { unreachable!() };
-            let events = recorder.take().events;
+            let entries = recorder.take().entries.into_iter();
+            let event_of = |entry| if let GossipEntry::Event(it) = entry { Some(it) } else { None };
+            let events: Vec<GossipEvent> = entries.filter_map(event_of).collect();
 
             let told = events.iter().filter(|it| it.from.is_some() && it.kind != Kind::Trust);
             assert!(told.clone().count() > 40);
@@ -111,11 +115,10 @@ fn every_teller_has_sent_a_delivered_message_that_carried_the_news() {
             }
 
             // Only a node that starts greets, and only in the production profile.
-            let greetings = events.iter().filter(|it| it.kind == Kind::Greeting);
-            let mut greeters: Vec<u32> = greetings.map(|it| it.node).collect();
-            greeters.sort_unstable();
-            greeters.dedup();
-            assert_eq!(greeters, [&[][..], &[4, 7, 12]][seed % 2]);
+            let greeted = events.iter().filter(|it| it.means == Some(Means::Greeting));
+            let greeters: Vec<u32> = greeted.map(|it| it.call.unwrap().caller).collect();
+            assert_eq!(greeters.contains(&about.0), seed % 2 == 1, "seed {seed}");
+            assert!(greeters.iter().all(|it| seed % 2 == 1 && [4, 7, 12].contains(it)));
         }
     }
 }

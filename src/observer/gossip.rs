@@ -1,1 +1,0 @@
-//! Who suspects whom, and why.
