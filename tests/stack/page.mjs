@@ -3,7 +3,6 @@
 import { Reports } from '../../www/src/engine/peer/reports';
 import { Client } from '../../www/src/live/acting/client';
 import { Commands } from '../../www/src/live/acting/commands';
-import { GossipRecording } from '../../www/src/live/observing/gossip-recording';
 import { membersOf } from '../../www/src/live/observing/members';
 import { Thread } from './scheduler.mjs';
 
@@ -31,7 +30,8 @@ export class Page {
       const options = { dialsVia: true, wants: () => true, onSteps() {}, onChange() {} };
       this.reports = new Reports(world.link, options);
       // A page that follows gossip never slows its polls.
-      this.reports.listenToGossip(new GossipRecording(0, []));
+      this.reports.observer.followGossip(0, [], performance.now());
+      this.reports.keepPolling('gossip', true);
     });
   }
 

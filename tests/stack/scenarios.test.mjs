@@ -224,7 +224,7 @@ test('the page polls a quiet ring once a second, and a busy one four times', () 
   runCase(ring('worker', 3), async ({ world, take }) => {
     const { reports } = await world.openPage();
     reports.key = 'key-0';
-    reports.listenToGossip(undefined);
+    reports.keepPolling('gossip', false);
     const pollsIn = async (ms) => {
       const times = new Set();
       const note = () => void times.add(reports.nodes.get(world.machines[0].id).reportedAt);

@@ -188,7 +188,7 @@ export interface Peer {
   counts(): FrameCounts;
   /** Records the node's events, and every change of `key`, for the next five seconds. */
   watch(key: string | undefined): void;
-  followGossip(about: number, fromEvent: number): GossipReport;
+  followGossip(about: Uint32Array, fromEvent: number, hasTables: boolean): GossipReport;
   report(key: string | undefined, fromEvent: number, viewDigest: string): NodeReport;
   /** Returns the settings that all nodes of the ring must share. */
   settings(): RingSettings;

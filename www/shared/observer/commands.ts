@@ -6,6 +6,7 @@ import { FAULT_MS_MAX } from './fault-time.ts';
 
 const SIDE_MAX = 256;
 const CLIENT_CHARS_MAX = 32;
+const WATCHED_MAX = 8;
 
 // The message of each rule says what it allows.
 const text = z.string('a string');
@@ -27,6 +28,9 @@ const sides = z
   .tuple([side, side], SIDES)
   .check(z.refine(([one, other]) => !one.some((node) => other.includes(node)), SIDES));
 
+const WATCHED = `up to ${WATCHED_MAX} node ids`;
+const watched = z.array(nodeId, WATCHED).check(z.maxLength(WATCHED_MAX, WATCHED));
+
 const CLIENT = `up to ${CLIENT_CHARS_MAX} characters`;
 const METADATA = 'an object whose values are strings';
 
@@ -37,10 +41,15 @@ const ARGUMENTS = {
     incarnation: z.optional(number),
     fromEvent: z.optional(number),
     viewDigest: z.optional(text),
-    /** Asks what the node has learned about another. In another incarnation, it reports all of it. */
+    /** Asks what the node has learned about the others. In another incarnation, it reports all of it. */
     gossip: z.optional(
       z.object(
-        { about: nodeId, incarnation: z.optional(number), fromEvent: z.optional(number) },
+        {
+          about: watched,
+          incarnation: z.optional(number),
+          fromEvent: z.optional(number),
+          hasTables: flag,
+        },
         'an object',
       ),
     ),

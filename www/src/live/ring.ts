@@ -371,7 +371,6 @@ export class LiveRing extends Emitter<'reported'> {
   /** The shop draws a sample of whole requests, and replays only news and a script's requests. */
   #onSteps(all: readonly Step[]): void {
     this.lastReports.onSteps(all);
-    this.detection.onSteps(all);
     this.repairs.onSteps(all);
     const steps = this.held?.onSteps(all) ?? all;
     if (this.isShop) this.recorder.add(steps);

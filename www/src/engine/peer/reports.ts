@@ -4,7 +4,7 @@ import { Peer, RingObserver } from '../../../pkg/dynamo_peer.js';
 import type { Timers } from '../../../shared/host/clock';
 import type { Target } from '../../../shared/links/dialler';
 import { addressesBeside, Observer } from '../../../shared/observer/observer';
-import type { Commands, Report, ReportQuery, Runtime } from '../../../shared/observer/protocol';
+import type { Commands, Report, Runtime } from '../../../shared/observer/protocol';
 import { RingFaults } from '../../../shared/observer/ring-faults';
 import { isOnLoopback, type RingLink } from '../link';
 import type { KeyReport, ReportedView, TraceEvent } from '../types';
@@ -35,12 +35,6 @@ export interface Step {
   client?: string;
 }
 
-/** Adds a question about gossip to each poll, and receives the reports. */
-export interface GossipListener {
-  queryFor(node: number): ReportQuery['gossip'];
-  onReport(node: number, report: Report, askedAt: number): void;
-}
-
 export interface ReportsOptions {
   /** Whether the link's `via` is a node. A classroom only relays. */
   dialsVia: boolean;
@@ -65,8 +59,6 @@ const SAMPLE_POLL_MS_MAX = 1_000;
 const QUIET_MS = 5_000;
 /** A node stops recording events five seconds after a poll, so both must be well below that. */
 const QUIET_POLL_MS = { local: 1_000, remote: 2_000 };
-/** A node records another's heartbeats for this long after a poll that asks for them. */
-export const RECORDING_MS = 5_000;
 const FAULT_TIMEOUT_MS = 8_000;
 const SILENT_MS = 2_500;
 /** How long `refresh` waits for slow nodes. */
@@ -99,10 +91,8 @@ export class Reports {
   #activeAt = performance.now();
   /** The nodes to which the observer had a socket at its last poll. */
   #sockets: number[] = [];
-  readonly #gossip = new Map<string, GossipListener>();
-  #gossipRecorders: readonly GossipListener[] = [];
-  /** How often each node has been asked about gossip. */
-  readonly #gossipTurns = new WeakMap<Observed, number>();
+  /** Why the ring does not count as quiet, although its reports have no news. */
+  readonly #busyReasons = new Set<string>();
   #isQuiet = false;
   #isStopped = false;
 
@@ -156,19 +146,10 @@ export class Reports {
     return this.isRemote && !isOnLoopback(this.#link);
   }
 
-  /**
-   * Replaces the listener of a slot. Gossip never rests, so the ring does not count as quiet while
-   * it has a listener.
-   */
-  listenToGossip(listener: GossipListener | undefined, slot = 'picture'): void {
-    if (listener) this.#gossip.set(slot, listener);
-    else this.#gossip.delete(slot);
-    this.#wake();
-  }
-
-  /** Replaces the further listeners, the most important first. They cause no polls of their own. */
-  recordGossip(listeners: readonly GossipListener[]): void {
-    this.#gossipRecorders = listeners;
+  /** Keeps the polls at their full rate for a reason, such as a picture of gossip, or ends that. */
+  keepPolling(reason: string, isWanted: boolean): void {
+    if (isWanted) this.#busyReasons.add(reason);
+    if (isWanted || this.#busyReasons.delete(reason)) this.#wake();
   }
 
   /** Drops the report and the link of a node that has ended. A worker's channel would stay open. */
@@ -224,7 +205,7 @@ export class Reports {
       return;
     }
     if (!document.hidden) this.#pollAll();
-    this.#isQuiet = this.#gossip.size === 0 && performance.now() > this.#activeAt + QUIET_MS;
+    this.#isQuiet = this.#busyReasons.size === 0 && performance.now() > this.#activeAt + QUIET_MS;
     this.#timer = setTimeout(this.#tick, this.#tickMs);
   };
 
@@ -295,11 +276,12 @@ export class Reports {
     this.nodes.set(id, observed);
     const { incarnation, node } = observed.report ?? {};
     const cursor = { incarnation, fromEvent: node?.next_event, viewDigest: node?.view_digest };
-    const [askedAt, listener] = [performance.now(), this.#nextListener(observed)];
+    const askedAt = performance.now();
+    const gossip = this.observer.gossipQuery(id, askedAt) ?? undefined;
     const poll: Promise<void> = this.call(
       id,
       'report',
-      { key: this.key || undefined, ...cursor, gossip: listener?.queryFor(id) },
+      { key: this.key || undefined, ...cursor, gossip },
       // Through a class's relay, a poll makes two round trips.
       this.#options.dialsVia ? SILENT_MS : 2 * SILENT_MS,
     )
@@ -310,7 +292,7 @@ export class Reports {
         if (hasNews(observed.report, report)) this.#wake();
         if (report) this.#take(observed, report);
         else Object.assign(observed, { report: null, isSilent: true });
-        if (report) listener?.onReport(id, report, askedAt);
+        if (report) this.#takeGossip(id, report, askedAt);
         if (report) this.#options.onReport?.(id, report, performance.now() - askedAt);
         if (!this.#isQuiet) this.#options.onChange();
       });
@@ -318,14 +300,9 @@ export class Reports {
     return poll;
   }
 
-  /** A poll asks about one node's heartbeat, so several listeners take turns. */
-  #nextListener(observed: Observed): GossipListener | undefined {
-    const turn = this.#gossipTurns.get(observed) ?? 0;
-    this.#gossipTurns.set(observed, turn + 1);
-    // With more turns, the node would stop recording between two of them.
-    const turns = Math.max(1, this.#gossip.size, Math.floor((0.8 * RECORDING_MS) / this.#tickMs));
-    const listeners = [...this.#gossip.values(), ...this.#gossipRecorders].slice(0, turns);
-    return listeners[turn % listeners.length];
+  #takeGossip(id: number, { gossip, incarnation, node }: Report, askedAt: number): void {
+    if (gossip && node)
+      this.observer.onGossip(id, gossip, incarnation, node.now_ms, askedAt, performance.now());
   }
 
   /**
@@ -370,7 +347,9 @@ export class Reports {
 /** Whether the node's state has changed, or it has recorded an event other than gossip. */
 function hasNews(before: Report | null, report: Report | null): boolean {
   const stateOf = (one: Report | null): string =>
-    JSON.stringify(one?.node ? { ...one, sent: null, node: { ...one.node, ...VOLATILE } } : one);
+    JSON.stringify(
+      one?.node ? { ...one, sent: null, gossip: null, node: { ...one.node, ...VOLATILE } } : one,
+    );
   const hasEvent = report?.node?.events.some(
     ({ exchange, detail }) => exchange !== null || detail.type === 'notice',
   );
