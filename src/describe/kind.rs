@@ -4,7 +4,8 @@ use crate::protocol::message::Message;
 
 macro_rules! kinds {
     ($($variant:ident($number:literal) = $word:literal,)+) => {
-        /// What a message is to the eye. The numbers are the page's (`www`), so they are fixed.
+        /// What a message is to the eye. The page gets the numbers in `www/pkg/kinds.js`.
+        #[cfg_attr(all(target_arch = "wasm32", feature = "world"), wasm_bindgen::prelude::wasm_bindgen)]
         #[repr(u8)]
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub enum MessageKind { $($variant = $number),+ }

@@ -17,6 +17,7 @@ export function waitingFor({ world, others }) {
   const built = new Map([
     [first, world],
     [`${pkg}/frame.js`, world],
+    [`${pkg}/kinds.js`, world],
     ...later.map((face) => [face, others]),
   ]);
   return {

@@ -5,6 +5,7 @@
  */
 
 import { FrameHead, FrameLost, FrameMessage, FrameNode } from '../../pkg/frame.js';
+import * as Kind from '../../pkg/kinds.js';
 
 export const HEADER = 16;
 export const STRIDE = 8;
@@ -172,17 +173,16 @@ export class FrameView {
   }
 }
 
-/** The message that begins a gossip exchange. */
-export const DIGEST_KIND = 10;
-
 /** Gossip and probes. */
-export const isGossip = (kind: number): boolean => kind >= 10 && kind <= 14;
+export const isGossip = (kind: number): boolean =>
+  kind >= Kind.GossipDigest && kind <= Kind.Compare;
 
 /** Gossip, probes and anti-entropy, which go on at all times. */
-export const isBackground = (kind: number): boolean => isGossip(kind) || kind >= 25;
+export const isBackground = (kind: number): boolean => isGossip(kind) || kind >= Kind.CompareAnswer;
 
 /** Not a kind of the engine's: the legend's row for whatever was lost. */
 export const LOST_KIND = 99;
 
 /** Read repair, handoff, a transfer, or a record that anti-entropy sends. */
-export const isRestoring = (kind: number): boolean => [6, 8, 23, 28].includes(kind);
+export const isRestoring = (kind: number): boolean =>
+  [Kind.ReadRepair, Kind.Handoff, Kind.Transfer, Kind.Mend].includes(kind);
