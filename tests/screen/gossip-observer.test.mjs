@@ -175,11 +175,11 @@ function simulatedAnswers() {
 
 test('the same faults give the same opinions on both engines', () =>
   withCart(async (one) => {
-    const { ring, commands, world, thread } = one;
+    const { ring, commands, world } = one;
     const answers = [];
     await world.scheduler.pass(5_000);
     await one.run('kill', () => commands.fault('C', 'kill'));
-    const failed_ms = thread.run(() => performance.now());
+    const failed_ms = performance.now();
     const askAfter = async (ms) => {
       await world.scheduler.pass(ms);
       const { observer, names } = ring.reports;
