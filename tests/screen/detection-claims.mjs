@@ -7,6 +7,7 @@
 //   told(a, b)           { word, from } of what has ended a's suspicion since b's return, if anything
 //   wasSent(b)           whether the coordinator has sent the latest write to b
 //   hasGossiped(a, b)    whether a has begun an exchange with b within the last round or two
+//   hasClientWaited      whether the latest write was acknowledged only after a replica's timeout
 //   hasHint(a, b), hasDelivered(a, b), isWritten(a), coordinator, limit_ms
 
 const namesIn = (list) => list.split(/, | and /);
@@ -33,7 +34,8 @@ const wasTold = (witness, holder, owner, word, from) =>
   witness.told(holder, owner)?.word === word &&
   witness.told(holder, owner).from === from;
 const isOnWay = (witness, holder, owner, verb) =>
-  verb.includes('left') ? witness.hasDelivered(holder, owner) : witness.hasHint(holder, owner);
+  (/ for (\w+)/.exec(verb)?.[1] ?? owner) === owner &&
+  (verb.includes('left') ? witness.hasDelivered(holder, owner) : witness.hasHint(holder, owner));
 
 const L = '((?:\\w+, )*(?:\\w+ and )?\\w+)';
 /** Each sentence, or its first clause, with the test of what it says. */
@@ -76,19 +78,26 @@ const RULES = [
     /^After a timeout, (\w+) turns to a fallback node\.$/,
     (witness, node) => node === witness.coordinator,
   ],
-  [`^(\\w+) did not suspect ${L} yet, and waited for a timeout`, tries],
+  [
+    `^(\\w+) did not suspect ${L} yet, and waited for a timeout`,
+    (witness, ...rest) => tries(witness, ...rest) && witness.hasClientWaited,
+  ],
+  [
+    `^(\\w+) did not suspect ${L} yet, so only (?:\\2’s copy|their copies) waited for a timeout`,
+    (witness, ...rest) => tries(witness, ...rest) && !witness.hasClientWaited,
+  ],
   [`^${L} ha(?:s|ve) the write too`, (witness, list) => namesIn(list).every(witness.isWritten)],
   [
     /^(\w+) still suspects (\w+), so its hint waits\.$/,
     (witness, holder, owner) => witness.suspicion(holder, owner) && witness.hasHint(holder, owner),
   ],
   [
-    /^(\w+)( can deliver its hint, because|’s hint left after) (\w+) answered \1’s probe\.$/,
+    /^(\w+)( can deliver its hint, because|’s hint(?: for \w+)? left after) (\w+) answered \1’s probe\.$/,
     (witness, holder, verb, owner) =>
       wasTold(witness, holder, owner, 'probe', owner) && isOnWay(witness, holder, owner, verb),
   ],
   [
-    /^(\w+)( can deliver its hint, because|’s hint left after) (?:a )?(gossip|greeting) from (\w+) told \1 that (\w+) was back\.$/,
+    /^(\w+)( can deliver its hint, because|’s hint(?: for \w+)? left after) (?:a )?(gossip|greeting) from (\w+) told \1 that (\w+) was back\.$/,
     (witness, holder, verb, word, from, owner) =>
       wasTold(witness, holder, owner, word, from) && isOnWay(witness, holder, owner, verb),
   ],

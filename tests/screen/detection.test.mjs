@@ -25,7 +25,7 @@ const STORY = ['Add milk', 'Kill C', 'Add eggs', 'Kill B too', 'Add jam', 'Resta
 const kill = (node, disk = 'keep') => ({ crash: { node, disk } });
 
 /** Reads the nodes' detectors, and the log of events, which the gossip record does not use. */
-function witnessOf(sim, log, now) {
+function witnessOf(sim, log, now, replicaTimeout_ms) {
   const index = (name) => NAMES.indexOf(name);
   const views = NAMES.map((_, node) => sim.node(node));
   const past = log.filter(({ at_ms }) => at_ms <= now);
@@ -70,6 +70,7 @@ function witnessOf(sim, log, now) {
     down: NAMES.filter((name) => nodes[name].state !== 'up'),
     limit_ms: 10_000,
     coordinator: ops[write?.id]?.coordinator,
+    hasClientWaited: write?.latency_ms > replicaTimeout_ms,
     suspicion(node, about) {
       // A node that already suspects another keeps the cause with which that began.
       const cause = sim
@@ -143,7 +144,7 @@ class Visitor {
     const sim = new Sim(run.kept);
     sim.monitorHealth();
     sim.seek(now);
-    const witness = witnessOf(sim, sim.events(0, 1e6), now);
+    const witness = witnessOf(sim, sim.events(0, 1e6), now, run.settings.replica_timeout_ms);
     const followed = this.ahead.detection.followed.map(({ name }) => name);
     const context = `at ${now} ms of ${JSON.stringify(JSON.parse(run.kept).script)}: ${caption}`;
     expect(falseSentence(witness, caption), context).toBeUndefined();
@@ -241,7 +242,7 @@ test('six presses tell of gossip, a suspicion, a timeout, and what lets each hin
   await one.press('Add jam');
   expect(await one.timeouts()).toHaveLength(1);
   expect(one.caption).toMatch(
-    /^A did not suspect B yet, and waited for a timeout\..* fallback node D\.$/,
+    /^A did not suspect B yet, so only B’s copy waited for a timeout\..* fallback node D\.$/,
   );
   expect(one.marks.arrows).toEqual([{ from: 'A', to: 'B', word: 'timeout' }]);
 
@@ -301,8 +302,8 @@ test.each([0.5, 4, 10.2, 10.5, 10.75])(
 );
 
 test.each([
-  [0.5, 'A did not suspect C yet, and waited for a timeout'],
-  [10.5, 'A did not suspect C yet, and waited for a timeout'],
+  [0.5, 'A did not suspect C yet, so only C’s copy waited for a timeout'],
+  [10.5, 'A did not suspect C yet, so only C’s copy waited for a timeout'],
   [10.75, 'A skipped C'],
 ])('a write %d s into the passage ends it', async (seconds, words) => {
   const one = await Visitor.open();
@@ -314,6 +315,25 @@ test.each([
   expect(one.caption).toContain(words);
   await one.finish();
 });
+
+test.each([
+  ['C', 'A did not suspect C yet, so only C’s copy waited for a timeout.'],
+  ['BC', 'A did not suspect B and C yet, and waited for a timeout.'],
+])(
+  'the coordinator is said to wait only if the client waited too (%s down)',
+  async (down, words) => {
+    const one = await Visitor.open();
+    one.issuer = 'script';
+    await one.press('Add milk');
+    for (const node of down) await one.act(kill(node));
+    await one.act({
+      put: { as: 'ann-2', key: CART, value: 'milk, eggs', via: 'A', context: 'ann-1' },
+    });
+    const hasWaited = one.run.snap.ops[0].latency_ms > one.run.settings.replica_timeout_ms;
+    expect(hasWaited).toBe(down === 'BC');
+    expect(one.caption).toContain(words);
+  },
+);
 
 test('a script’s kill starts no passage, and D’s card then names both of its hints', async () => {
   const one = await Visitor.open();

@@ -141,6 +141,8 @@ class Watcher {
       down: machines.flatMap(({ name, isRunning }) => (isRunning ? [] : name)),
       limit_ms: 10_000,
       coordinator: write?.via,
+      // In these visits, a second replica or the fallback node of a suspected one responds at once.
+      hasClientWaited: false,
       suspicion: (node, about) =>
         this.#suspects(node, about) && this.suspected.get(`${node} ${about}`).why,
       age: () => undefined,
@@ -229,7 +231,7 @@ test.each(HOSTS)('a visitor of %ss waits for the suspicions', (hosts) =>
     await watcher.press('Kill B too', 'Add jam');
     await watcher.press('Add jam', 'Restart both');
     await watcher.until(() =>
-      caption(one).startsWith('A did not suspect B yet, and waited for a timeout'),
+      caption(one).startsWith('A did not suspect B yet, so only B’s copy waited for a timeout'),
     );
     expect(watcher.marks.arrows).toEqual([{ from: 'A', to: 'B', word: 'timeout' }]);
     await watcher.press('Restart both', 'Add a node');
@@ -246,7 +248,9 @@ test.each(HOSTS)(
       await watcher.until(() => /but nobody is told/.test(caption(one)));
       await watcher.press('Add eggs', 'Kill B too');
       await watcher.until(() =>
-        caption(one).startsWith('A did not suspect C yet, and waited for a timeout. D'),
+        caption(one).startsWith(
+          'A did not suspect C yet, so only C’s copy waited for a timeout. D',
+        ),
       );
       await watcher.press('Kill B too', 'Add jam');
       await watcher.until(() => watcher.suspicions === 'A:BC D:BC E:BC F:BC');
@@ -255,6 +259,19 @@ test.each(HOSTS)(
       expect(watcher.marks.arrows).toEqual([]);
     }),
 );
+
+test('the last caption tells of a hint for each replica, and says which of its hints a node sent', () =>
+  withWatcher('worker', async (watcher, one) => {
+    await watcher.press('Add eggs', 'Kill B too');
+    await watcher.press('Kill B too', 'Add jam');
+    await watcher.until(() => watcher.suspicions === 'A:BC D:BC E:BC F:BC');
+    await watcher.press('Add jam', 'Restart both');
+    await watcher.press('Restart both', 'Add a node');
+    await watcher.until(() => one.ring.reports.isQuiet);
+    expect([...watcher.hints]).toEqual(expect.arrayContaining(['D for B', 'D for C']));
+    expect(caption(one)).toContain('D’s hint for B left after a greeting from B told D');
+    expect(caption(one)).toContain('D’s hint for C left after a greeting from C told D');
+  }));
 
 test('ages stand still during a hold, and do not count it afterwards', () =>
   withWatcher('worker', async (watcher, one) => {

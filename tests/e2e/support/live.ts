@@ -143,7 +143,7 @@ export class Live {
     await expect(this.main).toHaveText(/^Kill \w+ too$/, SLOW);
     const skipped = `${first} skipped ${victim} because it suspects ${victim}`;
     const either = new RegExp(
-      `${skipped}|${first} did not suspect ${victim} yet, and waited for a timeout`,
+      `${skipped}|${first} did not suspect ${victim} yet, .* waited for a timeout`,
     );
     await expect(this.caption).toContainText(awaitsSuspicions ? skipped : either, SLOW);
     // If a fallback node responds late, the next one gets a hint too.
@@ -168,7 +168,8 @@ export class Live {
       SLOW,
     );
     await this.expectCopies({ [first]: cart, [second]: cart, [victim]: cart });
-    if (awaitsSuspicions) await expect(this.caption).toContainText(/’s hint left after/, SLOW);
+    if (awaitsSuspicions)
+      await expect(this.caption).toContainText(/’s hint (for \w+ )?left after/, SLOW);
     await expect(this.page.locator('.detection .suspicion')).toHaveCount(0, SLOW);
     await check('handoff');
     return replicas;

@@ -45,11 +45,13 @@ export const awaiting = ({ coordinator, unsuspected }: Route): string =>
   `After a timeout, ${markNode(coordinator)} turns to a fallback node.`;
 
 /** Says how the coordinator of a finished write knew to use a fallback node. */
-export function routed({ coordinator, suspected, unsuspected }: Route): string {
+export function routed({ coordinator, suspected, unsuspected, hasDelayedClient }: Route): string {
   const node = markNode(coordinator);
-  return unsuspected.length > 0
-    ? `${node} did not suspect ${nodeList(unsuspected)} yet, and waited for a timeout`
-    : `${node} skipped ${nodeList(suspected)} because it suspects ${nodeList(suspected)}`;
+  if (unsuspected.length === 0)
+    return `${node} skipped ${nodeList(suspected)} because it suspects ${nodeList(suspected)}`;
+  const copies = unsuspected.length > 1 ? 'their copies' : `${nodeList(unsuspected)}’s copy`;
+  const waiting = hasDelayedClient ? 'and' : `so only ${copies}`;
+  return `${node} did not suspect ${nodeList(unsuspected)} yet, ${waiting} waited for a timeout`;
 }
 
 function newsOf({ holder, owner, means, from }: Extract<HintReason, { is: 'told' }>): string {
@@ -71,5 +73,5 @@ export function dueHint(reason: HintReason): string {
 /** Says what let a hint leave. */
 export const deliveredHint = (reason: HintReason): string =>
   reason.is === 'told'
-    ? `${markNode(reason.holder)}’s hint left after ${newsOf(reason)}.`
+    ? `${markNode(reason.holder)}’s hint${reason.hasOthers ? ` for ${markNode(reason.owner)}` : ''} left after ${newsOf(reason)}.`
     : `${markNode(reason.holder)} did not suspect ${markNode(reason.owner)}, so it sent its hint on a timer that fires every second.`;

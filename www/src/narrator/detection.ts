@@ -125,9 +125,13 @@ function routeOf(cart: Cart, detection: Detection): Route | undefined {
 /** Like `routeOf`, once a fallback node has acknowledged the write for each of those replicas. */
 function completedRouteOf(cart: Cart, detection: Detection): Route | undefined {
   const route = routeOf(cart, detection);
-  const replaced = cart.shown[0]?.answers.filter(({ stands_in_for }) => stands_in_for) ?? [];
-  const isComplete = route && replaced.length >= route.suspected.length + route.unsuspected.length;
-  return isComplete ? route : undefined;
+  const { answers = [], need = 0 } = cart.shown[0] ?? {};
+  const replaced = answers.filter(({ stands_in_for }) => stands_in_for);
+  if (!route || replaced.length < route.suspected.length + route.unsuspected.length)
+    return undefined;
+  const quorum = answers.slice(0, need);
+  const hasDelayedClient = quorum.some((it) => route.unsuspected.includes(it.stands_in_for ?? ''));
+  return { ...route, hasDelayedClient };
 }
 
 /** Adds the timeouts that the narration tells of, so that the picture shows them too. */
@@ -150,11 +154,19 @@ function reasonOf(hint: Hint, detection: Detection): HintReason | undefined {
 const reasonsOf = (hints: readonly Hint[], detection: Detection): HintReason[] =>
   hints.flatMap((hint) => reasonOf(hint, detection) ?? []).slice(0, REASONS_MAX);
 
+/** Each owner gets a reason before any gets a second. */
 function pastReasonsOf(detection: Detection): HintReason[] {
   const delivered = detection.followed.flatMap(({ name, deliveredBy }) =>
     deliveredBy.map((holder) => ({ holder, owner: name })),
   );
-  return reasonsOf(delivered, detection).filter(({ is }) => is !== 'suspected');
+  const reasons = delivered
+    .flatMap((hint) => reasonOf(hint, detection) ?? [])
+    .filter(({ is }) => is !== 'suspected');
+  const firsts = reasons.filter((one) => one === reasons.find(({ owner }) => owner === one.owner));
+  return [...new Set([...firsts, ...reasons])].slice(0, REASONS_MAX).map((reason) => ({
+    ...reason,
+    hasOthers: delivered.filter(({ holder }) => holder === reason.holder).length > 1,
+  }));
 }
 
 /** Tells of a node that is back, while the news of that spreads. */

@@ -40,6 +40,8 @@ export interface Route {
   coordinator: string;
   suspected: string[];
   unsuspected: string[];
+  /** Set if the quorum of a finished write needed a copy that was sent after a timeout. */
+  hasDelayedClient?: boolean;
 }
 
 /** What the holder of a hint thinks of its owner, which is running again, and what has told it. */
@@ -47,7 +49,10 @@ export type HintReason = Hint &
   (
     | { is: 'suspected' | 'unsuspected' }
     | { is: 'told'; means: 'gossip' | 'probe' | 'greeting'; from: string }
-  );
+  ) & {
+    /** Set if the holder has delivered hints to several nodes. */
+    hasOthers?: boolean;
+  };
 
 /** About Ann's cart, in a simulated or a live ring. */
 export type CartStatement =
