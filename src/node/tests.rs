@@ -9,6 +9,7 @@ use crate::data::view::View;
 use crate::protocol::config::FORWARD_HOPS_MAX;
 use crate::protocol::config::{Profile, ReadRepair};
 use crate::protocol::message::{Admin, Asks, ClientReply, Control, FailureReason, Put, Reply};
+use crate::protocol::message::{Cause, Mechanism};
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen_test::wasm_bindgen_test as test;
 
@@ -29,6 +30,7 @@ const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);
 const C: NodeId = NodeId(2);
 const D: NodeId = NodeId(3);
+const WRITE: Cause = Cause::local(Mechanism::Write);
 
 /// Five nodes on a five-partition ring, and whatever the one under test says.
 struct Bench {

@@ -9,7 +9,7 @@ use wasm_bindgen_test::wasm_bindgen_test as test;
 fn store_hint(bench: &mut Bench, counter: u64) {
     let clock = Clock::new([(Actor { node: C, epoch: 0 }, counter)]);
     let siblings = Siblings::record(Version::new(clock, Content::default().into()));
-    assert!(bench.node.store_hint(B, &key_at(B), &siblings, &mut bench.out));
+    assert!(bench.node.store_hint(B, &key_at(B), &siblings, &WRITE, &mut bench.out));
 }
 
 /// Lets time pass, and returns the handoffs and the probes that B was sent.

@@ -259,7 +259,7 @@ fn a_refilling_replica_says_so_if_it_has_only_tombstones() {
     let (mut bench, key) = (Bench::with(A, Profile::Production.config()), key_at(A));
     let tombstone = Version::new(Clock::new([(Actor::default(), 1)]), Content::tombstone().into());
     let tombstone = Siblings::record_under(Versioning::Dotted, tombstone);
-    assert!(bench.node.store_own(&key, &tombstone, &mut bench.out));
+    assert!(bench.node.store_own(&key, &tombstone, &WRITE, &mut bench.out));
     bench.node.begin_refill(&mut bench.out);
     let request = RequestId::default();
     bench.receive(B, Message::Fetch { request, key, stands_in_for: None });

@@ -63,7 +63,7 @@ fn with_hints(profile: Profile) -> Bench {
     for key in (0u8..).map(|byte| Key::new(&[byte])) {
         let ring = bench.node.ring();
         if ring.homes(ring.partition_of(key.position())) == [A, B, C] {
-            assert!(bench.node.store_hint(C, &key, &version(1), &mut bench.out));
+            assert!(bench.node.store_hint(C, &key, &version(1), &WRITE, &mut bench.out));
         }
         if bench.node.hints.len() == 2 {
             break;
@@ -111,7 +111,7 @@ fn throttled(profile: Profile) -> Bench {
 /// Lets D leave while it has a hint that is never accepted. Returns how many partitions it keeps.
 fn replicas_after_leaving_with_a_hint(change: fn(&mut Config)) -> usize {
     let mut bench = production(D, change);
-    assert!(bench.node.store_hint(C, &key_at(A), &version(1), &mut bench.out));
+    assert!(bench.node.store_hint(C, &key_at(A), &version(1), &WRITE, &mut bench.out));
     bench.input(Input::Admin(Admin::Leave { node: D }));
     let mut sent = std::mem::take(&mut bench.out.sends);
     while let Some((to, message)) = sent.pop() {
@@ -226,8 +226,8 @@ in_both_profiles! {
     fn a_stray_hint_is_stored_once_its_key_has_room(profile) {
         let (mut bench, key) = (node(profile, A, |_| {}), key_at(A));
         limit_siblings(&mut bench, 1);
-        assert!(bench.node.store_own(&key, &version(1), &mut bench.out));
-        assert!(bench.node.store_hint(D, &key, &version(2), &mut bench.out));
+        assert!(bench.node.store_own(&key, &version(1), &WRITE, &mut bench.out));
+        assert!(bench.node.store_hint(D, &key, &version(2), &WRITE, &mut bench.out));
         bench.input(Input::Wakeup);
         limit_siblings(&mut bench, 2);
         bench.pass(1_000);
@@ -236,7 +236,7 @@ in_both_profiles! {
 
     fn without_handoff_hints_block_no_transfer(profile) {
         let mut bench = node(profile, D, |config| config.hinted_handoff = false);
-        assert!(bench.node.store_hint(C, &key_at(A), &version(1), &mut bench.out));
+        assert!(bench.node.store_hint(C, &key_at(A), &version(1), &WRITE, &mut bench.out));
         accepts_offer(&mut bench)
     }
 
