@@ -33,6 +33,25 @@ test('a node is killed and restarted once, and its disk stays lost until then', 
   expect(lost).toEqual([undefined, false, true, true, undefined, false]);
 });
 
+test('a node says that its disk is being erased, until that has succeeded or failed', async () => {
+  const { faults, target } = nodeWith();
+  const seen = [];
+  target.erase = () => {
+    seen.push(faults.status().killed);
+    if (seen.length === 1) throw new Error('the disk is busy');
+  };
+  await expect(faults.apply({ kind: 'lose-disk' })).rejects.toThrow('busy');
+  seen.push(faults.status().killed);
+  await faults.apply({ kind: 'lose-disk' });
+  seen.push(faults.status().killed);
+  expect(seen.map((it) => `${it.isErasing} ${it.isDiskLost}`)).toEqual([
+    'true false',
+    'undefined false',
+    'true false',
+    'undefined true',
+  ]);
+});
+
 test.each([
   [300, 500, ['restart', 'heal']],
   [500, 300, ['heal', 'restart']],

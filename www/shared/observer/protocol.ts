@@ -29,7 +29,8 @@ export type ClientRequest = Arguments['request'];
 
 /** The faults in effect at a node, with the time that each has left, if it has a limit. */
 export interface FaultStatus {
-  killed: { leftMs: number | null; isDiskLost: boolean } | null;
+  /** `isErasing` is set while the host is still emptying the journal. */
+  killed: { leftMs: number | null; isDiskLost: boolean; isErasing?: true } | null;
   partition: ({ leftMs: number | null } & Partition) | null;
   /** The `serial` of the last partition or heal, or 0. */
   partitionSerial: number;
@@ -43,6 +44,8 @@ export interface Report extends FaultStatus {
   incarnation: number;
   /** Whether this observer may inject faults. */
   acceptsFaults: boolean;
+  /** Whether another observer is polling it too. Only a linked observer is told. */
+  hasOtherObserver?: true;
   /** The nodes that it has a link to. */
   links: number[];
   /** Those of them that it reaches by WebSocket. */
@@ -88,13 +91,13 @@ export interface Commands {
   probe: { in: Arguments['probe']; out: ProbeResult };
 }
 
-export type Result = { id: number; value: unknown } | { id: number; error: string };
+export type Result =
+  | { id: number; value: unknown }
+  /** With `isTooLarge`, the command has succeeded, but its result exceeds a packet. */
+  | { id: number; error: string; isTooLarge?: true };
 
 /** A response has only this many bytes of a binary value. */
 export const BINARY_BYTES_MAX = 4_096;
-
-/** The error of a result that exceeds a packet. */
-export const RESPONSE_TOO_LARGE = 'the response is too large for the page; use the HTTP API';
 
 export const encodeBody = (message: object): Uint8Array =>
   new TextEncoder().encode(JSON.stringify(message));
