@@ -43,6 +43,9 @@ api! {
         pub outcome: Outcome,
         #[serde(skip_serializing_if = "Option::is_none")]
         pub error: Option<String>,
+        /// Present if the client has got no result from its node.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub no_result: Option<NoResult>,
         /// Whether a failed operation certainly had no effect.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub definite: Option<bool>,
@@ -53,6 +56,15 @@ api! {
         /// The read missed a write that was acknowledged before it began.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub stale: Option<bool>,
+    }
+
+    #[derive(Copy, PartialEq, Eq)]
+    #[serde(rename_all = "kebab-case")]
+    pub enum NoResult {
+        /// The node did not respond before the client gave up.
+        Silence,
+        /// Only on real rings: the response exceeds a packet.
+        TooLarge,
     }
 
     /// A replica's acknowledgement.

@@ -125,6 +125,8 @@ api! {
         pub outcome: Option<RequestOutcome>,
         /// Why it has failed. Empty if it has not.
         pub error: String,
+        /// Whether the client gave up, because the node `via` did not respond.
+        pub is_unanswered: bool,
         /// The queue of the node `via`, if that was slow or full when the request failed.
         pub backlog: Option<Backlog>,
         /// The nodes whose responses counted toward R or W.

@@ -365,6 +365,7 @@ pub fn op(world: &World, op: &OpRecord) -> api::OpView {
         latency_ms: op.finished.map(|finished| (finished - op.started).as_ms_f64()),
         outcome: (&op.outcome).into(),
         error: error.map(str::to_owned),
+        no_result: op.is_unanswered.then_some(api::NoResult::Silence),
         definite,
         need: op.need,
         got: op.acknowledged.iter().filter(is_counted).count(),

@@ -30,6 +30,8 @@ pub struct OpRecord {
     pub asked: u64,
     pub finished: Option<Instant>,
     pub outcome: Outcome,
+    /// Whether the client gave up, because its node did not respond.
+    pub is_unanswered: bool,
     /// Of a put the version it made; of a get what it returned.
     pub versions: Vec<Version>,
     /// A get that misses a version acknowledged before it began: onlookers know, no node does.
@@ -105,6 +107,7 @@ impl OpRecord {
             asked: 0,
             finished: None,
             outcome: Outcome::Pending,
+            is_unanswered: false,
             versions: Vec::new(),
             is_stale: false,
             context: None,

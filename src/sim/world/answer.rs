@@ -447,6 +447,7 @@ mod tests {
         OpRecord {
             name: "g1".into(),
             client: None,
+            is_unanswered: false,
             kind: OpKind::Get,
             key: Key::new(b"k"),
             via: None,

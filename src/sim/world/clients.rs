@@ -125,6 +125,7 @@ impl World {
             let via = via.map_or("?", |via| self.setup.name(via));
             let why = format!("{via} did not respond in time");
             let asked = self.seen.ops[op].asked;
+            self.seen.ops[op].is_unanswered = true;
             self.choice_was_silent(op as u64, asked);
             self.finish(op, Outcome::Timeout(why), asked);
         }

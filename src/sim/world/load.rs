@@ -243,7 +243,10 @@ impl World {
             self.see_given_up(number, via, started);
             let via = via.map_or("?", |via| self.setup.name(via));
             let why = format!("{via} did not respond in time");
-            let asked = self.seen.load.record(number as usize).map(|record| record.asked);
+            let asked = self.seen.load.record_mut(number as usize).map(|record| {
+                record.is_unanswered = true;
+                record.asked
+            });
             let cause = asked.unwrap_or_else(|| self.seen.log.next_id());
             self.choice_was_silent(number, cause);
             self.load_ends(number, Outcome::Timeout(why), None, cause);

@@ -8,6 +8,9 @@ import { type Commands, decodeBody, encodeBody, type Result } from './protocol.t
 /** A command got no result in time. It may still have taken effect. */
 export class NoResponse extends Error {}
 
+/** The result of a command exceeds a packet. */
+export class ResultTooLarge extends Error {}
+
 /** How a command travels. */
 export interface Route extends Pick<Envelope, 'to' | 'from' | 'observer'> {
   send(bytes: Uint8Array): void;
@@ -38,7 +41,8 @@ export class Calls {
         cancelTimer();
         this.#pending.delete(id);
         if (!result) reject(new NoResponse('the node did not respond'));
-        else if ('error' in result) reject(new Error(result.error));
+        else if ('error' in result)
+          reject(new (result.isTooLarge ? ResultTooLarge : Error)(result.error));
         else resolve(result.value as Commands[K]['out']);
       };
       const cancelTimer = clock.after(timeoutMs, () => settle(null));

@@ -28,9 +28,6 @@ const REASON_CHARS_MAX = 160;
 /** Shortens an error so that it can end a sentence. */
 export const reasonOf = (text = ''): string => shortened(text.replace(/\.$/, ''), REASON_CHARS_MAX);
 
-/** Whether a request's error only says that the client has heard nothing from the node it contacted. */
-export const isSilence = (error = ''): boolean => error.endsWith(' did not respond in time');
-
 export const clockText = (clock: Clock): string =>
   Object.entries(clock)
     .map(([node, counter]) => `${node}:${counter}`)

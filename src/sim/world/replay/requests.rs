@@ -216,6 +216,7 @@ impl Requests {
         request.returned = returned.map(|(_, item)| item.clone()).collect();
         if let Outcome::Refused(error) | Outcome::Timeout(error) = &record.outcome {
             request.error.clone_from(error);
+            request.is_unanswered = record.is_unanswered;
             request.backlog =
                 record.via.filter(|&via| world.is_backed_up(via)).map(|via| Backlog {
                     inputs: world.machine(via).inbox.len() as u32,

@@ -2,7 +2,7 @@
 
 import type { TracedCall, TracedRequest } from '../../engine/types';
 import { markedError } from '../../state/node-marks';
-import { duration, isSilence } from '../../state/text';
+import { duration } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
 import { affecting, blocking, OUTAGES } from './actions';
 import { distinct, endOf, type Facts } from './facts';
@@ -107,7 +107,7 @@ function unheardOf(facts: Facts, request: TracedRequest): number | null {
 function reasonOf(facts: Facts, request: TracedRequest): string {
   const { error, via } = request;
   const awaited = unheardOf(facts, request);
-  if (!isSilence(error) || via === null || awaited === null)
+  if (!request.is_unanswered || via === null || awaited === null)
     return markedError(error.replace('only 0', 'no'), facts.moment.names[via ?? -1]);
   const { names } = wordsOf(facts);
   return `${names(via)} never got the result from ${names(awaited)}`;
@@ -121,7 +121,7 @@ function resultOf(facts: Facts, request: TracedRequest): string {
     const answered = nodesOf(answeredBy(request, endOf(request)));
     // The replicas may well have responded to a node that has failed, or is cut off.
     const isHeard =
-      !(isSilence(request.error) && unheardOf(facts, request) !== null) &&
+      !(request.is_unanswered && unheardOf(facts, request) !== null) &&
       ![request.via, request.coordinator].some((it) => wasDown(facts, request, it));
     const uncounted = (isHeard ? request.calls : []).filter(
       (call) => call.sent_ms < endOf(request) && !call.is_refused && !answered.includes(call.node),
