@@ -4,7 +4,7 @@ use super::Quorum;
 use super::observer::FlagOrWord;
 
 api! {
-    #[derive(Copy, PartialEq, Eq, serde::Deserialize)]
+    #[derive(Copy, PartialEq, Eq)]
     #[serde(rename_all = "kebab-case")]
     pub enum ActionKind {
         /// A crash that keeps the disk.
@@ -40,7 +40,6 @@ api! {
     }
 
     /// The effect of a command other than a request. A command without an effect has none.
-    #[derive(serde::Deserialize)]
     pub struct RunAction {
         pub kind: ActionKind,
         /// Its node, or one side of the links that it affects. Empty if it affects the whole ring.
@@ -65,7 +64,6 @@ api! {
     }
 
     /// The fields of a `shop` command.
-    #[derive(serde::Deserialize)]
     pub struct ShopSettings {
         pub carts: u32,
         pub requests_per_second: u32,

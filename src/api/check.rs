@@ -2,7 +2,7 @@
 
 use super::Membership;
 use super::health::{
-    HealthStatus, HintGroup, KeyCounts, KeyMark, LostWrite, Outstanding, Suspecting,
+    HealthReport, HealthStatus, HintGroup, KeyCounts, KeyMark, LostWrite, Outstanding, Suspecting,
 };
 use super::zones::{ZoneLoss, ZoneStatus};
 
@@ -125,7 +125,6 @@ api! {
     pub struct PageLosses {
         pub lost: Vec<LostWrite>,
         pub discarded: Vec<LostWrite>,
-        pub discards: u64,
     }
 
     /// The records that handoffs and transfers have moved at a node since it started.
@@ -137,13 +136,32 @@ api! {
         pub transfer: u32,
     }
 
-    /// What one node has done between two checks.
-    pub struct NodeWork {
-        pub node: u32,
-        /// The hints that it has delivered, of those that a check had seen.
+    /// What a check has found that is new.
+    pub struct CheckNews {
+        pub lost: Vec<PageWrite>,
+        /// Null unless the check describes the present ring.
+        pub work: Option<RecoveryWork>,
+    }
+
+    /// What the members have done for a recovery. They are given by their indices.
+    pub struct RecoveryWork {
+        /// The hints that were delivered since the previous check, of those that a check had seen.
         pub delivered: Vec<HintGroup>,
-        /// The records that it has received as a range's new replica.
-        pub transferred: u32,
+        /// The records that each has received as a range's new replica, since the latest action.
+        pub transferred: Vec<u32>,
+    }
+
+    /// The present health of a live ring, with what its latest check leaves open.
+    pub struct CheckedHealth {
+        pub report: HealthReport,
+        pub n: u32,
+        pub has_handoff: bool,
+        /// The members on each side of a network partition.
+        pub sides: Vec<Vec<String>>,
+        pub problem: Option<String>,
+        pub is_exact: bool,
+        /// The partitions whose keys are not counted, because no replica responds.
+        pub uncounted: u32,
     }
 
     /// The probes that a check sends next, after a pause.

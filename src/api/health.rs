@@ -5,7 +5,7 @@ use super::capacity::{Rebalancing, RingLoad};
 use super::outcomes::{OutcomeCounts, Outcomes, SideOutcomes, StaleTrend};
 
 api! {
-    #[derive(Copy, Default, PartialEq, Eq, serde::Deserialize)]
+    #[derive(Copy, Default, PartialEq, Eq)]
     #[serde(rename_all = "snake_case")]
     pub enum HealthStatus {
         /// Nothing is outstanding.
@@ -36,7 +36,7 @@ api! {
         Lost,
     }
 
-    #[derive(Copy, Default, PartialEq, Eq, serde::Deserialize)]
+    #[derive(Copy, Default, PartialEq, Eq)]
     pub struct KeyCounts {
         pub replicated: u32,
         pub hinted: u32,
@@ -45,7 +45,7 @@ api! {
         pub lost: u32,
     }
 
-    #[derive(PartialEq, serde::Deserialize)]
+    #[derive(PartialEq)]
     pub struct RingHealth {
         pub status: HealthStatus,
         pub keys: KeyCounts,
@@ -57,7 +57,7 @@ api! {
     }
 
     /// The reasons for a ring's status.
-    #[derive(Default, PartialEq, serde::Deserialize)]
+    #[derive(Default, PartialEq)]
     pub struct Outstanding {
         /// The members that have crashed or are paused.
         pub down: Vec<String>,

@@ -27,7 +27,7 @@ pub(crate) mod gossip;
 pub(crate) mod health;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
 pub(crate) mod history;
-#[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "world", feature = "peer")), allow(dead_code))]
 pub(crate) mod incidents;
 mod keys;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]

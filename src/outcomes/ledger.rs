@@ -43,12 +43,16 @@ pub struct Ledger {
     trend: TrendMeter,
 }
 
+impl Default for Ledger {
+    fn default() -> Ledger {
+        let (carts, anomalies, tally, sides) = Default::default();
+        Ledger { carts, anomalies, tally, sides, trend: TrendMeter::starting(Instant::ZERO) }
+    }
+}
+
 impl Ledger {
-    pub fn new(carts: usize) -> Ledger {
-        let carts = vec![Cart::default(); carts];
-        let trend = TrendMeter::starting(Instant::ZERO);
-        let (anomalies, tally) = Default::default();
-        Ledger { carts, anomalies, tally, sides: None, trend }
+    pub fn set_carts(&mut self, carts: usize) {
+        self.carts.resize(carts, Cart::default());
     }
 
     pub fn outcomes(&self) -> Outcomes {

@@ -4,11 +4,8 @@
 //! sent and answered with [`Peer::pump`]. Rust calls nothing but the clocks.
 
 mod check;
-mod losses;
 mod observer;
 mod operator;
-mod outcomes;
-mod recovery;
 mod ring_observer;
 mod shop;
 mod zones;

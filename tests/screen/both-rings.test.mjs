@@ -1,5 +1,6 @@
 // The same faults on simulated and on real nodes: the two panels tell them in the same words, and
-// with the same figures wherever those do not depend on the carts' keys or on chance.
+// with the same figures wherever those do not depend on the carts' keys or on chance. Their actions
+// and incidents are the same.
 
 import { beforeAll, expect, test } from 'vitest';
 import { EAST_CUT_OFF, kill } from '../../www/src/state/shop.test-support';
@@ -23,7 +24,7 @@ const FAULTS = {
   'a removal': () => [{ leave: { node: 'E' } }],
 };
 
-/** Each reason for a difference, with the words that it explains. */
+/** Each reason for a difference, with the words that it explains. No running node knows better. */
 const DIFFERENCES = {
   'The carts have other keys, so other nodes hold their hints.': /, on [^;]*/,
   'For the same reason, a cart has other replicas.': /\b[A-L], [A-L] and [A-L]\b/,
@@ -69,6 +70,24 @@ function figuresOf(ring) {
   };
 }
 
+/** Returns the actions and the incident, without their times. Either ring has its own lost cart. */
+function historyOf(ring, fault) {
+  const { actions, incident } = ring.situation();
+  const describe = ({ kind, nodes, others, to_ms, removed_ms = to_ms, fault: label }) => ({
+    kind,
+    nodes: fault === 'a lost cart' ? nodes.length : [nodes.toSorted(), others.toSorted()],
+    isFault: Boolean(label),
+    lasts: removed_ms === undefined,
+  });
+  // Commands that are sent together reach real nodes in any order.
+  const all = (some) => some.map((it) => JSON.stringify(describe(it))).sort();
+  return {
+    actions: all(actions.filter(({ shop }) => !shop)),
+    causes: all(incident.causes),
+    lasts: incident.to_ms === undefined,
+  };
+}
+
 /** Returns the panel during a fault and after its recovery, and checks what it has promised. */
 async function play(fault, { shop: ring, run, pass, stopShoppers }) {
   // Whether a write leaves a hint during a move depends on its timing.
@@ -81,6 +100,7 @@ async function play(fault, { shop: ring, run, pass, stopShoppers }) {
   const [repair] = ring.repairs();
   const [during, { health, recovery }] = [repair && panelOf(ring), ring.situation().report];
   const figures = figuresOf(ring);
+  const history = [historyOf(ring, fault)];
   if (repair) await run(repair.act);
   for (let second = 0; second < 90 && headline(ring.situation()).word !== 'Recovered'; second++) {
     await pass(1_000);
@@ -91,7 +111,9 @@ async function play(fault, { shop: ring, run, pass, stopShoppers }) {
   if (repair && recovery.repairs.is_complete) {
     expect(repairs.done - recovery.repairs.done).toBe(recovery.repairs.waiting);
   }
-  return { during, figures, after: panelOf(ring) };
+  history.push(historyOf(ring, fault));
+  expect(history[0].causes).not.toEqual([]);
+  return { during, figures, history, after: panelOf(ring) };
 }
 
 test.each(Object.keys(FAULTS))('both panels tell %s alike', async (fault) => {

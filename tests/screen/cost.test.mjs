@@ -14,7 +14,7 @@ test('a quiet, healthy remote ring is polled slowly, and a change shows within s
   withVisit(ringOf('durable-object'), async (one) => {
     const { ring, world } = one;
     const { scheduler } = world;
-    const health = () => ring.health.report().health;
+    const health = () => ring.health.situation().report.health;
     const other = new Page(world);
     await one.press();
     await one.run('show all keys', () => ring.follow({ kind: 'shop' }));

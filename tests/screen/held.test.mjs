@@ -59,7 +59,7 @@ test('a write is drawn as it happens, and shows no latency', () =>
 
 test('a paused write leaves the ring healthy, until a node is killed', () =>
   withCart(async (one) => {
-    const status = () => one.ring.health.report()?.health.status;
+    const status = () => one.ring.health.situation()?.report.health.status;
     await one.world.scheduler.until(() => status() === 'healthy', 30_000);
     await pauseAfter(one, 0);
     expect(await one.world.scheduler.until(() => status() !== 'healthy', 20_000)).toBe(false);

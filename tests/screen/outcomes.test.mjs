@@ -112,7 +112,7 @@ test.each(RINGS)('the counts equal the ledger (%s, %o)', (hosts, changes, expect
       await world.scheduler.pass(ms);
     };
     const check = (faultAt) => {
-      const { outcomes } = ring.health.report();
+      const { outcomes } = ring.health.situation().report;
       expect(outcomes.from_ms - faultAt).toSatisfy((ms) => ms >= 0 && ms < 2000);
       const requests = ledger.filter(({ from_ms }) => from_ms === outcomes.from_ms);
       const since = requests.map(({ is }) => is);
@@ -145,14 +145,14 @@ test.each(RINGS)('the counts equal the ledger (%s, %o)', (hosts, changes, expect
     const { outcomes, since } = check(faultAt);
     expect(since).toEqual(expect.arrayContaining(expected));
     expect([outcomes.writes_lost > 0, outcomes.reads_after_loss]).toEqual([isLastWriteWins, 0]);
-    expect(outcomes.writes_lost).toBe(ring.health.report().health.discarded);
+    expect(outcomes.writes_lost).toBe(ring.health.situation().report.health.discarded);
     if (Object.keys(changes).length > 0) return;
     expect(outcomes.items_returned).toBeGreaterThan(0);
     ring.outcomes.examples.toggle('returned');
     expect(ring.outcomes.examples.shown.examples[0].text).toMatch(
       /“[^”]*\b(\w+)\b.*Already bought: \1/,
     );
-    expect(ring.health.report().siblings.length).toBeGreaterThan(0);
+    expect(ring.health.situation().report.siblings.length).toBeGreaterThan(0);
 
     faultAt = performance.now();
     const each = (act) => () => Promise.all([...'ABCD'].map(act));

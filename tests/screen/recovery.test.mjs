@@ -36,7 +36,7 @@ test.each([
       await act(one, 10_000, fault);
       await act(one, 0, remedy);
       await shown(one, 'Skip to the end');
-      const { health, recovery } = ring.health.report();
+      const { health, recovery } = ring.health.situation().report;
       expect([health.status, ring.situation.report.health.status]).toEqual([
         'healthy',
         'recovering',
@@ -131,7 +131,7 @@ test.each(['sloppy', 'strict'])(
       for (const second of [[kill('F')], []]) {
         await act(one, 12_000, EAST_CUT_OFF);
         await act(one, 4000, ...second);
-        const { sides, outcomes } = ring.health.report();
+        const { sides, outcomes } = ring.health.situation().report;
         const [east, west] =
           ring.run.snap.ring.cuts[0].from.length === 4 ? sides : sides.toReversed();
         for (const field of ['failed', 'acknowledged'])
@@ -143,7 +143,7 @@ test.each(['sloppy', 'strict'])(
             : east.stale_reads,
         ).toBeGreaterThan(0);
         await act(one, 5000, { reconnect: {} }, ...second.map(() => restart('F')));
-        expect(ring.health.report().sides).toEqual([]);
+        expect(ring.health.situation().report.sides).toEqual([]);
       }
     }),
 );

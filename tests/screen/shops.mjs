@@ -37,11 +37,11 @@ export const SHOPS = {
         panels: one.panels,
         player: one.ring.recovery,
         beforeUpdate(listener) {
-          const { health } = one.ring;
-          const onMembers = health.onMembers.bind(health);
-          health.onMembers = (members) => {
+          const { health, observer } = one.ring;
+          const onMembers = observer.onMembers.bind(observer);
+          observer.onMembers = (...members) => {
             listener(health.situation());
-            onMembers(members);
+            return onMembers(...members);
           };
         },
         pass: (ms) => one.world.scheduler.pass(ms),

@@ -2,7 +2,6 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { rankOf } from '../../www/src/live/observing/follower';
-import { SavedChanges } from '../../www/src/live/observing/saved-changes';
 import { plainText } from '../../www/src/state/node-marks';
 import { EAST_CUT_OFF } from '../../www/src/state/shop.test-support';
 import { loadModule } from '../stack/world.mjs';
@@ -64,44 +63,6 @@ test('the count and the followed write agree with where the carts are stored', (
     await world.scheduler.pass(500);
     await expectSaved();
   }));
-
-function counter(states, settings) {
-  const ring = {
-    members: states.split(' ').map((state, id) => ({ id, state })),
-    reports: { view: { revision: 1, ring: { n: 3, r: 2, w: 2, quorum: 'sloppy', ...settings } } },
-    placementOf: async () => ({ replicas: [0, 1, 2] }),
-  };
-  return { ring, saved: new SavedChanges(ring) };
-}
-
-test.each([
-  ['up killed killed', {}, 1],
-  ['up up killed killed', {}, 0],
-  ['up up killed', { r: 3 }, 1],
-  ['up up killed', { w: 3 }, 1],
-  ['up up unknown', {}, 0],
-  ['up killed unknown', {}, undefined],
-  ['up killed killed', { quorum: 'strict' }, undefined],
-])('a change among %s with %o counts as %s', async (states, settings, expected) => {
-  const { saved } = counter(states, settings);
-  await saved.onAccepted('cart', 0);
-  expect(saved.count).toBe(expected);
-});
-
-test('a cart’s replicas are asked for once in each view, and an incident restarts the count', async () => {
-  const { ring, saved } = counter('up killed killed');
-  const accept = () => saved.onAccepted('cart', 0).then(() => saved.count);
-  await accept();
-  ring.placementOf = () => Promise.reject(new Error('No node is running.'));
-  expect(await accept()).toBe(2);
-  const late = accept();
-  saved.restart();
-  expect(await late).toBe(0);
-  ring.reports.view.revision += 1;
-  expect(await accept()).toBeUndefined();
-  saved.restart();
-  expect(saved.count).toBe(0);
-});
 
 test('a recorded write ranks by its gravest flaw', () => {
   const rank = ({ via = 0, hint_for = null, second = 8, ...rest }) => {

@@ -317,7 +317,7 @@ impl Check {
         self.layout().view.ring()
     }
 
-    fn replicas(&self, key: &Key) -> &[NodeId] {
+    pub fn replicas(&self, key: &Key) -> &[NodeId] {
         self.ring().homes(self.ring().partition_of(key.position()))
     }
 

@@ -119,6 +119,17 @@ export type ChangeKind = "joined" | "left";
 export type ChangeReason = "earlier" | "write" | "handoff" | "read_repair" | "anti_entropy" | "transfer" | "garbage_collection" | "crash" | "lost_disk" | "backup";
 
 /**
+ * What a check has found that is new.
+ */
+export interface CheckNews {
+    lost: PageWrite[];
+    /**
+     * Null unless the check describes the present ring.
+     */
+    work: RecoveryWork | null;
+}
+
+/**
  * What the page draws of a check. Nodes are given by their ids.
  */
 export interface CheckPicture {
@@ -138,6 +149,25 @@ export interface CheckPicture {
 export interface CheckRound {
     pause_ms: number;
     probes: NodeProbe[];
+}
+
+/**
+ * The present health of a live ring, with what its latest check leaves open.
+ */
+export interface CheckedHealth {
+    report: HealthReport;
+    n: number;
+    has_handoff: boolean;
+    /**
+     * The members on each side of a network partition.
+     */
+    sides: string[][];
+    problem: string | null;
+    is_exact: boolean;
+    /**
+     * The partitions whose keys are not counted, because no replica responds.
+     */
+    uncounted: number;
 }
 
 export type CheckedState = "up" | "down" | "unknown";
@@ -186,6 +216,11 @@ export interface Cut {
 }
 
 export type Decimal = number;
+
+export interface Departure {
+    node: string;
+    at: number;
+}
 
 /**
  * A member that accepts connections.
@@ -277,6 +312,60 @@ export interface Fault {
      * Absent while the end is unknown.
      */
     to_ms?: number;
+}
+
+/**
+ * What is new in the reports of a real ring's members.
+ */
+export interface FaultChange {
+    /**
+     * The members that have just gone down, or fallen silent.
+     */
+    victims: string[];
+    /**
+     * Whether there are victims, or the network was whole and is partitioned.
+     */
+    begins_fault: boolean;
+    has_departure: boolean;
+    /**
+     * Whether a member's state, the membership or the network has changed after the start.
+     */
+    has_other_states: boolean;
+    /**
+     * Whether that is an action. A move to another window is none.
+     */
+    is_action: boolean;
+    /**
+     * Whether a network partition has begun or ended.
+     */
+    has_other_cut: boolean;
+    /**
+     * Whether an incident has begun with a recovery of its own, and new counts of outcomes.
+     */
+    restarts_counts: boolean;
+}
+
+/**
+ * The faults that a real ring's members have reported. A time of 0 means never.
+ */
+export interface FaultHistory {
+    /**
+     * Oldest first, as are the incidents.
+     */
+    actions: RunAction[];
+    incidents: Incident[];
+    /**
+     * When a node last went down, fell silent or came back, or the network last changed.
+     */
+    fault_ms: number;
+    /**
+     * When the members were last seen as they were before the latest join or removal.
+     */
+    former_members_ms: number;
+    /**
+     * The member that left last.
+     */
+    departure?: Departure;
 }
 
 /**
@@ -1072,6 +1161,8 @@ export interface Move {
 
 export type NewsKind = "join" | "leave" | "failure" | "recovery";
 
+export type NoResult = "silence" | "too-large";
+
 export interface NodeCheck {
     name: string;
     membership: Membership;
@@ -1226,21 +1317,6 @@ export interface NodeView {
     yields?: Throttle;
 }
 
-/**
- * What one node has done between two checks.
- */
-export interface NodeWork {
-    node: number;
-    /**
-     * The hints that it has delivered, of those that a check had seen.
-     */
-    delivered: HintGroup[];
-    /**
-     * The records that it has received as a range's new replica.
-     */
-    transferred: number;
-}
-
 export interface Noticed {
     /**
      * The running members that suspect all members that are down or, if none is, a running one.
@@ -1279,6 +1355,10 @@ export interface OpView {
     latency_ms?: number;
     outcome: Outcome;
     error?: string;
+    /**
+     * Present if the client has got no result from its node.
+     */
+    no_result?: NoResult;
     /**
      * Whether a failed operation certainly had no effect.
      */
@@ -1408,7 +1488,6 @@ export interface PacketMessage {
 export interface PageLosses {
     lost: LostWrite[];
     discarded: LostWrite[];
-    discards: number;
 }
 
 /**
@@ -1578,6 +1657,20 @@ export interface RecoveryTrace {
      * When the ring was healthy again, which ends the trace.
      */
     ended_ms: number | null;
+}
+
+/**
+ * What the members have done for a recovery. They are given by their indices.
+ */
+export interface RecoveryWork {
+    /**
+     * The hints that were delivered since the previous check, of those that a check had seen.
+     */
+    delivered: HintGroup[];
+    /**
+     * The records that each has received as a range's new replica, since the latest action.
+     */
+    transferred: number[];
 }
 
 export type RecoveryWork = "handoff" | "repair" | "transfer";
@@ -2536,6 +2629,10 @@ export interface TracedRequest {
      * Why it has failed. Empty if it has not.
      */
     error: string;
+    /**
+     * Whether the client gave up, because the node `via` did not respond.
+     */
+    is_unanswered: boolean;
     /**
      * The queue of the node `via`, if that was slow or full when the request failed.
      */

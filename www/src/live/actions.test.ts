@@ -1,10 +1,10 @@
-/** What a live ring's reports mean as actions and incidents, and where its shoppers go. */
+/** What the observer makes of a live ring's reports, and where the ring's shoppers go. */
 
 import { readFileSync } from 'node:fs';
 import { beforeAll, expect, test } from 'vitest';
-import { initSync } from '../../pkg/dynamo_peer.js';
+import { initSync, RingObserver } from '../../pkg/dynamo_peer.js';
 import { connectVisit } from './acting/balancer';
-import { ObservedActions } from './observing/actions';
+import { observeMembers } from './observing/actions';
 
 beforeAll(() => {
   const module = readFileSync(new URL('../../pkg/dynamo_peer_bg.wasm', import.meta.url));
@@ -25,37 +25,34 @@ function members(states: string, sides?: number[][]) {
   });
 }
 
-/** Observes each state in turn, a second apart. Returns the incident after each. */
-function incidentsAfter(...states: (string | [string, number[][]])[]): string[] {
-  const actions = new ObservedActions();
-  return states.map((state, i) => {
-    actions.onMembers(members(...[state].flat()), 1000 * (i + 1));
-    const { from_ms = '', to_ms = '', causes = [] } = actions.incident ?? {};
-    const times = `${from_ms}-${to_ms}`.replaceAll('000', '');
-    return `${times} ${causes.map(({ kind, nodes }) => kind + nodes.join(''))}`.trim();
-  });
-}
-
-test('a kill during a partition belongs to its incident, and a later one does not', () => {
-  const cut = [[0], [1, 2]];
-  expect(incidentsAfter('uuu', ['uuu', cut], ['uku', cut], 'uku', 'uuu', 'uuk')).toEqual([
-    '-',
-    '2- cutA',
-    '2- cutA,killB',
-    '2- cutA,killB',
-    '2-5 cutA,killB',
-    '6- killC',
-  ]);
-});
-
-test('silence neither begins nor ends a fault, and a removal ends one', () => {
-  expect(incidentsAfter('ksu', 'suu', 'euu', 'suu', 'euu', '-uu', '-uuu')).toEqual([
-    ...Array(2).fill('1- killA'),
-    ...Array(3).fill('1- killA,eraseA'),
-    '1-6 killA,eraseA,leaveA',
-    '7-7 joinD',
-  ]);
-  expect(incidentsAfter('uuu', 'kuu', 'euu').at(-1)).toBe('2- eraseA');
+test('each member’s state, suspects and side reach the observer', () => {
+  const observer = new RingObserver();
+  const running = (suspects = []) => ({ incarnation: 0.5, node: { suspects } });
+  const observe = (...reports) => {
+    const all = reports.map((report, id) => ({
+      id: 2 ** 31 + id,
+      name: 'ABCDE'[id],
+      state: report?.node ? 'up' : report ? 'killed' : 'unknown',
+      observed: { report: report && { partitionSerial: 0, ...report }, isSilent: !report },
+    }));
+    return observeMembers(observer, all, () => true, true);
+  };
+  const process = { ...running(), runtime: 'process' };
+  observe(running(), running(), running(), running(), process);
+  expect(observe(running(), running(), running(), running(), process)).toBeNull();
+  const partition = { sides: [[2 ** 31], [2 ** 31 + 4]] };
+  const change = observe(
+    { ...running([2 ** 31 + 1, 2 ** 31 + 3]), partition },
+    { incarnation: 0, killed: {} },
+    { incarnation: 0, killed: { isErasing: true } },
+    null,
+    { ...process, incarnation: 0.25 },
+  );
+  expect(change.victims).toEqual([...'BCD']);
+  const told = observer.faultHistory().actions.map((it) => [it.kind, ...it.nodes, ...it.others]);
+  expect(told.join(' ')).toBe('kill,B erase,C pause,D pause,E restart,E cut,A,E');
+  const reach = [0, 1, 3, 4].map((to) => observer.reaches(2 ** 31, 2 ** 31 + to));
+  expect(reach).toEqual([true, false, undefined, false]);
 });
 
 test('shoppers avoid dead and isolated nodes, and keep to their home zone', async () => {

@@ -54,7 +54,7 @@ export class LiveFigure extends RingFigure {
 
   protected override openCount: OpenCount = (kind, { index, nodes }) => {
     const { outcomes, members, ui } = this.ring;
-    const side = outcomes.sides.all[index];
+    const side = outcomes.sides[index];
     if (kind === 'hints') return this.followWrite(nodes.flatMap((node) => members[node]?.id ?? []));
     if (side) outcomes.examples.showFrom(side, kind);
     ui.emit('told');

@@ -15,7 +15,6 @@ export function connectVisit(
   members: readonly Member[],
   cart: number,
   homes: string[],
-  onWritten: (key: string, via: number) => void,
 ): Send {
   const partition = partitionOf(members);
   const candidates = members.map(({ id, observed, absence }) => ({
@@ -28,10 +27,8 @@ export function connectVisit(
   const node = members[nodeForVisit(candidates, cart, awayOf(SHOP) ?? 0, seed, homes) ?? -1];
   const send: Send = async (request) => {
     if (!reports || !node) throw new Error('No node is running.');
-    const response = await reports.call(node.id, 'request', request, TIMEOUT_MS);
-    if (request.op === 'put' && response.outcome === 'ok') onWritten(request.key, node.id);
-    return response;
+    return reports.call(node.id, 'request', request, TIMEOUT_MS);
   };
-  send.via = node?.name;
+  send.via = node?.id;
   return send;
 }

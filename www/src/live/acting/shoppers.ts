@@ -9,8 +9,8 @@ import { Throttle } from './throttle';
 
 export interface Send {
   (request: ClientRequest): Promise<ClientResponse>;
-  /** The name of the node that takes the requests. */
-  via?: string;
+  /** The id of the node that takes the requests. */
+  via?: number;
 }
 
 export interface ShoppersOptions {
@@ -24,7 +24,7 @@ export interface ShoppersOptions {
     response: ClientResponse,
     isChange: boolean,
     unseen: readonly PageWrite[],
-    via?: string,
+    via?: number,
   ): void;
   /** Every cart has had its first visit. */
   onFilled(): void;

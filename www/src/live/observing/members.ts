@@ -109,13 +109,8 @@ export function partitionOf(members: readonly Member[]): TimedPartition | null {
   return { sides: sides as Sides, isTotal: partition.isTotal, endsAt };
 }
 
-/** Whether a message between these nodes cannot arrive. */
-export function isBlocked(members: readonly Member[], from: number, to: number): boolean {
-  const sides = partitionOf(members)?.sides ?? [];
-  const [own, other] = [from, to].map((node) => sides.findIndex((side) => side.includes(node)));
-  const isKilled = members.some(({ id, state }) => id === to && state === 'killed');
-  return isKilled || (own !== other && own !== -1 && other !== -1);
-}
+/** Whether another page is polling it, so that it refuses a hold. */
+export const isWatched = (it: Member): boolean => it.observed?.report?.hasOtherObserver ?? false;
 
 /** Returns the partitions that a removal waits for, if all running members report some. */
 export function strandedOf(members: readonly Member[]): Stranded | null {

@@ -1,6 +1,6 @@
 /** Keeps what the health checks have reported during a live ring's latest recovery. */
 
-import type { NodeWork } from '../../engine/types';
+import type { RecoveryWork } from '../../engine/types';
 import { type Flight, type Gain, gainsOf, periodOf } from '../../state/shop/recovery';
 import type { Situation } from '../../state/shop/situation';
 import type { Member } from './members';
@@ -23,8 +23,6 @@ export class RecoveryRecording {
   finished: readonly RecoveryFrame[] | undefined;
   #frames: RecoveryFrame[] = [];
   #checkedAt = -Infinity;
-  /** The records that have come with ranges, by the id of their receiver. */
-  readonly #transferred = new Map<number, number>();
 
   /** The latest frame of a recovery that is under way. */
   get present(): RecoveryFrame | undefined {
@@ -39,29 +37,21 @@ export class RecoveryRecording {
   /** Call it when a fault has begun or ended, or the members have changed. */
   onAction(situation: Situation, members: readonly Member[]): void {
     this.finished = undefined;
-    this.#transferred.clear();
-    this.#frames = [this.#frameOf(situation, members)];
+    this.#frames = [frameOf(situation, members)];
   }
 
-  onCheck(situation: Situation, members: readonly Member[], work: readonly NodeWork[]): void {
+  onCheck(situation: Situation, members: readonly Member[], work: RecoveryWork): void {
     const isObserved = situation.now < this.#checkedAt + GAP_MAX_MS;
     this.#checkedAt = situation.now;
-    for (const { node, transferred } of work)
-      this.#transferred.set(node, transferred + (this.#transferred.get(node) ?? 0));
-    const [before, frame] = [this.present?.situation, this.#frameOf(situation, members)];
+    const [before, frame] = [this.present?.situation, frameOf(situation, members, work)];
     const { recovery_ms, ended_ms, is_passing = true } = situation.report.recovery ?? {};
     if (recovery_ms === null && !is_passing) this.#frames = [frame];
     else if (!before || !isObserved || is_passing || this.#frames.length === FRAMES_MAX)
       this.#frames = [];
     else {
-      const index = (node: number) => members.findIndex(({ id }) => id === node);
       const times = { from_ms: before.now, to_ms: situation.now };
-      frame.envelopes = work
-        .flatMap(({ delivered }) => delivered)
-        .map(({ holder, target, count }): Flight => {
-          return { work: 'handoff', from: index(holder), to: index(target), count, ...times };
-        })
-        .filter(({ from, to }) => from >= 0 && to >= 0);
+      for (const { holder: from, target: to, count } of work.delivered)
+        frame.envelopes.push({ work: 'handoff', from, to, count, ...times });
       this.#frames.push(frame);
       if (ended_ms !== null) this.#finish(situation);
     }
@@ -74,13 +64,10 @@ export class RecoveryRecording {
       frames.some((it) => it.envelopes.length + it.gains.length > 0);
     this.finished = hasMoved && periodOf(report) ? frames : undefined;
   }
+}
 
-  #frameOf(situation: Situation, members: readonly Member[]): RecoveryFrame {
-    const gains = gainsOf(
-      situation,
-      (node) => recordsOf(members[node]?.observed?.report?.node),
-      (node) => this.#transferred.get(members[node]?.id ?? -1) ?? 0,
-    );
-    return { situation, gains, envelopes: [] };
-  }
+function frameOf(situation: Situation, all: readonly Member[], work?: RecoveryWork): RecoveryFrame {
+  const records = (node: number) => recordsOf(all[node]?.observed?.report?.node);
+  const gains = gainsOf(situation, records, (node) => work?.transferred[node] ?? 0);
+  return { situation, gains, envelopes: [] };
 }

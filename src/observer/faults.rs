@@ -1,1 +1,0 @@
-//! Which faults have happened.
