@@ -1,5 +1,6 @@
 /** One visit to a live ring: passes the nodes' reports to the parts that count, act and draw. */
 
+import type { RingObserver } from '../../pkg/dynamo_peer.js';
 import type { RingLink } from '../engine/link';
 import type { News } from '../engine/news';
 import { RunningElsewhere } from '../engine/peer/claim';
@@ -7,7 +8,14 @@ import type { LocalNodes } from '../engine/peer/local-nodes';
 import { peerModule } from '../engine/peer/module';
 import { inWords } from '../engine/peer/refused';
 import { Reports, type Step } from '../engine/peer/reports';
-import type { KeyReport } from '../engine/types';
+import type {
+  Departure,
+  FaultChange,
+  FaultHistory,
+  KeyReport,
+  ReportedView,
+  RunAction,
+} from '../engine/types';
 import type { RingClass } from '../state/classroom';
 import { CART } from '../state/content/scenarios';
 import { Emitter } from '../state/emitter';
@@ -25,27 +33,20 @@ import type { OwnRing } from './hosting/stored';
 import { TabNodes, type Visit } from './hosting/tab-nodes';
 import { type StartCounts, UnfinishedStart } from './hosting/unfinished-start';
 import type { Windows } from './hosting/windows';
-import { isCartKey } from './observing/carts';
+import { observeMembers } from './observing/actions';
+import { CART_KEYS, isCartKey } from './observing/carts';
 import { LiveDetection } from './observing/detection';
 import { Follower } from './observing/follower';
 import { LiveHealth } from './observing/health';
 import { IDLE_MINUTES, IdleLimit } from './observing/idle-limit';
 import { LastReports } from './observing/last-reports';
 import { Ledger } from './observing/ledger';
-import {
-  isBlocked,
-  type Member,
-  membersOf,
-  partitionOf,
-  withPresumptions,
-} from './observing/members';
+import { type Member, membersOf, withPresumptions } from './observing/members';
 import { LiveOutcomes } from './observing/outcomes';
 import { Recorder } from './observing/recorder';
 import { RecoveryReplay } from './observing/recovery-replay';
 import { Repairs } from './observing/repairs';
 import { Replay } from './observing/replay';
-import { SavedChanges } from './observing/saved-changes';
-import { Settling } from './observing/settling';
 import { Transports } from './observing/transports';
 import { ZoneOrder } from './observing/zone-order';
 import { Stage } from './stage';
@@ -70,16 +71,12 @@ const DISCONNECTED =
 export class LiveRing extends Emitter<'reported'> {
   readonly run = new RunStore();
   readonly ui = new UiState(true);
-  readonly outcomes = new LiveOutcomes(() => this.#versioning);
-  readonly ledger = new Ledger(this.outcomes, () => this.#versioning);
-  readonly saved: SavedChanges = new SavedChanges(this);
+  readonly outcomes: LiveOutcomes = new LiveOutcomes(this);
+  readonly ledger: Ledger = new Ledger(this);
   readonly client = new Client(this.ledger);
   readonly shoppers = new Shoppers({
     ledger: this.ledger,
-    connect: (cart) =>
-      connectVisit(this.reports, this.members, cart, this.zones.homes, (key, via) =>
-        this.saved.onAccepted(key, via),
-      ),
+    connect: (cart) => connectVisit(this.reports, this.members, cart, this.zones.homes),
     onResponse: (request, beganAt, ...response) => {
       const outcome = this.outcomes.onResponse(request, beganAt, ...response);
       this.recorder.onVerdict({ op: request.op, key: request.key, beganAt, outcome });
@@ -124,25 +121,18 @@ export class LiveRing extends Emitter<'reported'> {
   subject: Subject = { kind: 'latest' };
   /** Whether the start is over: the members have reported, and have found each other. */
   isSettled = false;
-  readonly #settling = new Settling((node) => this.#wantsReports(node));
   /** Why there is no ring to show. */
   failure = '';
   /** The node that the link asks for, if the failure is that another tab runs it. */
   awaitedNode = '';
   /** How far the last start came, if the failure is that it has not finished. */
   unfinishedStart: StartCounts | undefined;
-  /** When the state of a node or of the network last changed. */
-  faultAt = 0;
-  /** When a node was last seen with a lost disk. */
-  diskLostAt = 0;
-  /** The member that left last. */
-  departure: { node: string; at: number } | undefined;
-  /** The members that are down, and the sides of the network partition, as last seen. */
-  #faults: { down: string[]; sides: string } | undefined;
+  /** The observer's latest answer to which faults have happened. */
+  faults: FaultHistory = { actions: [], incidents: [], fault_ms: 0, former_members_ms: 0 };
+  /** The view whose settings the observer has. */
+  #view: ReportedView | null = null;
   /** The key that is drawn. While the nodes are asked about another, the picture waits. */
   #key = CART;
-  /** When each member first appeared; 0 for those that were there from the start. */
-  readonly #appeared = new Map<number, number>();
   #tab: TabNodes | undefined;
   #renderTimer: ReturnType<typeof setTimeout> | null = null;
   #waitTimer: ReturnType<typeof setTimeout> | undefined;
@@ -162,7 +152,7 @@ export class LiveRing extends Emitter<'reported'> {
         // A request of a named client may still be waiting when the visitor turns to the shop.
         if (!this.isShop) await this.#showKey(key);
       },
-      isBlocked: (from, to) => isBlocked(this.members, from, to),
+      isBlocked: (from, to) => this.observer.reaches(from, to) === false,
       settleMs: () => (this.reports?.intervalMs ?? 0) + 50,
       changed: () => this.update(),
     });
@@ -174,6 +164,31 @@ export class LiveRing extends Emitter<'reported'> {
       throw error;
     });
     this.ready.catch(() => undefined);
+  }
+
+  get observer(): RingObserver {
+    if (!this.reports) throw new Error('The ring has not started yet.');
+    return this.reports.observer;
+  }
+
+  /** The faults and repairs since the ring's start, oldest first. */
+  get actions(): RunAction[] {
+    return this.faults.actions;
+  }
+
+  /** When the state of a node or of the network last changed. */
+  get faultAt(): number {
+    return this.faults.fault_ms;
+  }
+
+  /** When a node was last seen with a lost disk. */
+  get diskLostAt(): number {
+    return this.reports?.observer.diskLostAt() ?? 0;
+  }
+
+  /** The member that left last. */
+  get departure(): Departure | undefined {
+    return this.faults.departure;
   }
 
   get key(): string {
@@ -210,10 +225,6 @@ export class LiveRing extends Emitter<'reported'> {
     else await this.#showKey(subject.kind === 'key' ? subject.key : '');
     if (this.isShop) this.health?.hurry();
     this.update();
-  }
-
-  get #versioning(): string {
-    return this.reports?.view?.settings.versioning ?? 'dotted';
   }
 
   startShoppers(): Promise<void> {
@@ -276,18 +287,18 @@ export class LiveRing extends Emitter<'reported'> {
     if (!reports || !local || !windows || this.#isStopped) return;
     this.members = membersOf(reports, local.names).map(windows.explain);
     if (this.room?.pollsReplicasOnly) this.members = withPresumptions(this.members, this.ownName);
-    if (!this.isSettled && this.#settling.isOver(this.members, Boolean(this.link?.via))) {
+    const change = this.#observeMembers(reports);
+    if (!this.isSettled && reports.observer.isSettled()) {
       this.isSettled = true;
       // The ring has accepted the secret, so a bookmark of its address can use it.
       if (this.visit.kind === 'watch' && !this.visit.isClass) rememberWatched(this.visit.link);
       if (this.visit.kind === 'own' && this.visit.isShop) this.shoppers.start(false);
     }
     this.zones.update(this.members, this.isSettled);
-    this.#noteFaults();
     this.detection.update();
     this.repairs.update();
     this.idleLimit.onMembers(this.members);
-    if (this.isSettled) this.health?.onMembers(this.members);
+    if (this.isSettled) this.health?.onMembers(this.members, change);
     this.situation = this.recovery.situation(this.health?.situation() ?? null);
     this.#tab?.update(reports);
     // A class's ring is not drawn before its text can be masked.
@@ -316,7 +327,7 @@ export class LiveRing extends Emitter<'reported'> {
 
   async #start(reopen: () => void): Promise<void> {
     const changed = (): void => {
-      this.#settling.onProgress();
+      this.reports?.observer.onStartProgress();
       this.#updateSoon();
     };
     this.#tab = new TabNodes(this, { changed, reopen });
@@ -356,14 +367,16 @@ export class LiveRing extends Emitter<'reported'> {
     if (this.reports.isMetered) this.idleLimit.start();
     if (this.visit.kind !== 'own' && this.visit.isClass) return;
     this.health = new LiveHealth({
-      saved: this.saved,
       reports: this.reports,
-      ledger: this.ledger,
-      outcomes: this.outcomes,
+      faults: () => this.faults,
       isVisitors: (key) => this.own !== undefined || this.client.hasPut(key),
       listsKeys: () => this.isShop,
-      lossAt: () => Math.max(this.diskLostAt, this.departure?.at ?? 0),
       isHeld: () => this.holding !== undefined,
+      onLost: (writes) => {
+        this.ledger.losses = this.observer.losses();
+        for (const { key, value } of writes)
+          if (CART_KEYS.includes(key)) this.outcomes.examples.onLoss(key, value);
+      },
       changed: this.#updateSoon,
     });
   }
@@ -404,10 +417,12 @@ export class LiveRing extends Emitter<'reported'> {
     if (kind === 'leave' || (kind === 'recovery' && this.isShop)) return false;
     if (kind === 'join') {
       // A node that joins, or has lost its disk, also learns of all the older members.
-      this.#noteMembers();
-      const since = this.#appeared.get(about) ?? 0;
-      const isNewest = [...this.#appeared.values()].every((other) => other <= since);
-      return since > 0 && isNewest && this.#appeared.get(node) !== since;
+      const ids = this.reports?.view?.ring.nodes.map(({ id = 0 }) => id) ?? [];
+      // The view can be newer than the observer's members.
+      const joinedAt = (id: number) =>
+        ids.includes(id) ? (this.observer.joinedAt(id) ?? Infinity) : 0;
+      const since = joinedAt(about);
+      return since > 0 && ids.every((id) => joinedAt(id) <= since) && joinedAt(node) !== since;
     }
     const isOtherNews = news && news.about !== about && performance.now() < news.shownAt + NEWS_MS;
     // What a fault did to a request or a hint stays in view until the next fault.
@@ -418,33 +433,20 @@ export class LiveRing extends Emitter<'reported'> {
     return !isOtherNews && !awaitsHandoff && (!hasEffect || this.#key === '');
   }
 
-  #noteMembers(): void {
-    const now = this.#appeared.size === 0 ? 0 : performance.now();
-    const ids = this.reports?.view?.ring.nodes.map(({ id }) => id ?? 0) ?? [];
-    for (const id of this.#appeared.keys()) {
-      if (ids.includes(id)) continue;
-      this.#appeared.delete(id);
-      this.departure = { node: this.reports?.names.get(id) ?? '', at: now };
-      if (this.replay.news?.kind === 'join') this.replay.news = null;
+  #observeMembers({ observer, view }: Reports): FaultChange | null {
+    if (view && view !== this.#view) {
+      const { quorum, r, w } = view.ring;
+      observer.setShop(CART_KEYS, view.settings.versioning, quorum, r, w);
+      this.#view = view;
     }
-    if (this.member(this.departure?.node ?? '')) this.departure = undefined;
-    for (const id of ids) if (!this.#appeared.has(id)) this.#appeared.set(id, now);
-  }
-
-  #noteFaults(): void {
-    this.#noteMembers();
-    const isDown = ({ state, observed }: Member) => state === 'killed' || observed?.isSilent;
-    const down = this.members.filter(isDown).map(({ name }) => name);
-    const sides = JSON.stringify(partitionOf(this.members)?.sides) ?? '';
-    const before = this.#faults ?? { down, sides };
-    this.#faults = { down, sides };
-    const victims = down.filter((name) => !before.down.includes(name));
-    if (victims.length > 0 || (sides && !before.sides)) this.#endReplay(victims);
-    if (down.join() !== before.down.join() || sides !== before.sides)
-      this.faultAt = performance.now();
-    const hasLostDisk = ({ observed }: Member) =>
-      observed?.report?.killed?.isDiskLost || observed?.report?.node?.is_refilling;
-    if (this.members.some(hasLostDisk)) this.diskLostAt = performance.now();
+    const isPolled = (node: number) => this.#wantsReports(node);
+    const change = observeMembers(observer, this.members, isPolled, Boolean(this.link?.via));
+    if (!change) return null;
+    this.faults = observer.faultHistory();
+    this.outcomes.onFaults(change);
+    if (change.has_departure && this.replay.news?.kind === 'join') this.replay.news = null;
+    if (change.begins_fault) this.#endReplay(change.victims);
+    return change;
   }
 
   #endReplay(victims: readonly string[]): void {

@@ -65,7 +65,8 @@ export class Follower {
       const placement = await ring.placementOf(write.key);
       if (search !== this.#search || !view) return;
       const hasHandoff = ring.situation?.hasHandoff ?? false;
-      const steps = tellWrite(write, { ring: view.ring, members, placement, hasHandoff });
+      const reaches = (from: number, to: number) => ring.reports?.observer.reaches(from, to);
+      const steps = tellWrite(write, { ring: view.ring, members, placement, hasHandoff, reaches });
       this.story = { write, ring: view.ring, steps, at: 0 };
     } catch (error) {
       if (search === this.#search) throw error;

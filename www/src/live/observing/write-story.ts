@@ -10,7 +10,6 @@ import type { Spotlight } from '../../state/ui-state';
 import { contents } from './examples';
 import { type Member, partitionOf } from './members';
 import { eventsOf, KIND, type RecordedRequest } from './recorder';
-import { reachableReplicas } from './saved-changes';
 import { transportTo } from './transports';
 
 /** The ring at the time of the write. */
@@ -19,6 +18,8 @@ export interface Setting {
   members: readonly Member[];
   placement: KeyReport;
   hasHandoff: boolean;
+  /** Whether one node gets a response from another, if that is reported. */
+  reaches(from: number, to: number): boolean | undefined;
 }
 
 export interface WriteStep {
@@ -146,12 +147,13 @@ class WriteStory {
         ? `The write failed after ${duration(latencyMs)}, but its copies remain.`
         : `The write succeeded in ${duration(latencyMs)}: ${this.#names(...this.#counted)} acknowledged it.`;
     this.#add(result + rest, holders, this.#sent);
-    const { ring, members, placement, hasHandoff } = this.setting;
+    const { ring, reaches, placement, hasHandoff } = this.setting;
     if (outcome === 'failed' || ring.quorum !== 'sloppy') return;
+    const answers = placement.replicas.map((replica) => reaches(this.#coordinator, replica));
     const verdict = strictVerdict({
       w: this.#need,
       acknowledged: eventsOf(steps, 'acknowledgement').length - hints.length,
-      reachable: reachableReplicas(members, this.#coordinator, placement.replicas),
+      reachable: answers.includes(undefined) ? undefined : answers.filter(Boolean).length,
       hints: hints.length,
       absent: owners,
       hasHandoff,
