@@ -23,6 +23,7 @@ import type { PacketMessage } from '../../../shared/generated/api';
 import type { StoppableClock } from '../../../shared/host/clock';
 import type { Gate, PeerHost } from '../../../shared/host/peerhost';
 import type { PacketCounts } from '../../../shared/links/link';
+import { Watchers } from '../../../shared/observer/watchers';
 
 /** The ids of those who take part in a hold. Everybody else is a stranger. */
 export interface HoldParties {
@@ -78,8 +79,6 @@ const TICK_MS = 1_000;
 const RESPONSE_MS = 5_000;
 /** A request has at most a few packets for each replica. */
 export const QUEUE_MAX = 128;
-/** An observer that is watching polls more often than this. */
-const WATCHING_MS = 3_000;
 
 export class Hold implements Gate {
   readonly #clock: StoppableClock;
@@ -88,8 +87,7 @@ export class Hold implements Gate {
   #state: { is: 'running' } | Held = { is: 'running' };
   #nextPacket = 0;
   #ended = { observer: -1, at: -Infinity };
-  /** The observer that was heard last, and when another was heard before it. */
-  #observed = { by: -1, at: -Infinity, byOtherAt: -Infinity };
+  readonly #watchers = new Watchers();
 
   constructor(clock: StoppableClock, onBreak: (reason: HoldBreak) => void) {
     this.#clock = clock;
@@ -154,16 +152,13 @@ export class Hold implements Gate {
   }
 
   onObserver(id: number): void {
-    const { by, at, byOtherAt } = this.#observed;
-    this.#observed = { by: id, at: Date.now(), byOtherAt: by === id ? byOtherAt : at };
+    this.#watchers.hear(id);
     if (this.#state.is === 'held' && id !== this.#state.parties.observer) this.#break('stranger');
   }
 
   /** It refuses while a stranger is watching, whose next poll would end the hold anyway. */
   #begin(parties: HoldParties): void {
-    const { by, at, byOtherAt } = this.#observed;
-    const strangerAt = by === parties.observer ? byOtherAt : at;
-    if (this.#state.is === 'held' || Date.now() < strangerAt + WATCHING_MS) return;
+    if (this.#state.is === 'held' || this.#watchers.hasOtherThan(parties.observer)) return;
     const ticker = setInterval(this.#onTick, TICK_MS);
     this.#state = { is: 'held', parties, queue: [], inbox: [], ticker, leaseMs: LEASE_MS };
     this.#clock.stop();

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { DEFAULT_SETTINGS, settingsText } from '../../../shared/ring-settings';
 import { CART_RING, SHOP_RING } from '../../live/hosting/stored';
+import { isWatched } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
 import { count } from '../../state/text';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
@@ -27,13 +28,9 @@ export interface HeaderOptions {
 }
 
 /** Whether the browser's own ring cannot be held, because another tab watches it or runs a node. */
-function isShared({ own, held, members }: LiveRing): boolean {
-  const isWatched = held?.phase.is === 'over' && held.phase.reason === 'watched';
-  return (
-    Boolean(own) &&
-    (isWatched || members.some((it) => it.state === 'up' && it.host === 'other tab'))
-  );
-}
+export const isShared = ({ own, members }: LiveRing): boolean =>
+  Boolean(own) &&
+  members.some((it) => isWatched(it) || (it.state === 'up' && it.host === 'other tab'));
 
 export class LiveHeader {
   constructor(private readonly options: HeaderOptions) {}

@@ -2,6 +2,7 @@
 
 import type { Commands } from '../../live/acting/commands';
 import { canHold } from '../../live/acting/ring-hold';
+import { isWatched } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
 import { Cart } from '../../narrator/cart';
 import type { Narration, Statement } from '../../narrator/statements';
@@ -18,9 +19,8 @@ export function whatIfOffer(
   commands: Commands,
   { statement, action }: Narration,
 ): Question['action'] | undefined {
-  const { run, members, client, held } = ring;
-  const isWatched = held?.phase.is === 'over' && held.phase.reason === 'watched';
-  const isWhole = members.every(({ state }) => state === 'up') && canHold(ring) && !isWatched;
+  const { run, members, client } = ring;
+  const isWhole = members.every((it) => it.state === 'up' && !isWatched(it)) && canHold(ring);
   if (!run.snap || run.snap.ring.n < 2 || !action || !isWhole || !AT_REST.includes(statement.is))
     return undefined;
   const cart = new Cart(run, run.snap, client.requests);
