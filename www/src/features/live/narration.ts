@@ -141,7 +141,9 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
       (replay.isBusyWith(shown.id) || holding?.op === last),
     disturbance: disturbanceOf(ring),
     actions: [...(ring.situation?.actions ?? [])],
-    repaired: ring.repairs.since(Math.max(replay.endedAt, topicBeganAt(ring))),
+    repaired: ring.repairs.since(
+      Math.max(replay.endedAt, topicBeganAt(ring), ring.faults.former_members_ms),
+    ),
     hasCutHandoff: hasCutHandoff(ring),
     downDuringHold: holding ? [...holding.downNodes] : undefined,
     detection: ring.detection.current,
