@@ -11,7 +11,7 @@ import { placeAddress } from '../../ui/header';
 import { mainButton } from '../../ui/main-button';
 import { withDiscs } from '../../ui/node-tag';
 import { needsDots } from '../../ui/ring/label-statements';
-import type { Confirmations, Question } from './confirmations';
+import { type Confirmations, pendingRemovalText, type Question } from './confirmations';
 import type { HoldControls } from './hold-controls';
 import { duringHold } from './hold-words';
 import { blackoutOf, classCaption, isPassing, narrationOf, perform } from './narration';
@@ -116,6 +116,8 @@ export class CartFooter {
     const { ring, commands, confirmations } = this.parts;
     const question = confirmations.question ?? blackoutOf(ring, commands);
     if (question) return question;
+    const removal = pendingRemovalText(commands);
+    if (removal) return { caption: removal, isWaiting: true };
     const narration = narrationOf(ring, commands);
     const { statement, action } = narration;
     if (action?.do === 'kill') this.parts.expectKill(action.node);

@@ -3,10 +3,17 @@
 import { type Commands, RemovalRefused } from '../../live/acting/commands';
 import { partitionOf } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
+import { listOf } from '../../state/name-lists';
 
 export interface Question {
   caption: string;
   action: { label: string; run(): Promise<unknown> };
+}
+
+/** Returns an empty text unless a removal is pending. */
+export function pendingRemovalText({ removing }: Commands): string {
+  if (removing.size === 0) return '';
+  return `Removing ${listOf([...removing])}. That takes some seconds if a node does not respond.`;
 }
 
 export class Confirmations {

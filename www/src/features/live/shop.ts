@@ -18,7 +18,7 @@ import { tintsOf } from '../../ui/ring/turns';
 import type { Offer } from '../../ui/shop/health-panel';
 import type { Abilities, Prompt, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
 import { cardsOf } from './cards';
-import type { Confirmations } from './confirmations';
+import { type Confirmations, pendingRemovalText } from './confirmations';
 import { liveKeyRing } from './key-ring';
 import { blackoutOf, narrationOf, perform } from './narration';
 import { type Desktop, PowerCuts } from './power-cuts';
@@ -117,6 +117,7 @@ export class LiveShop implements ShopRing {
     const [situation, { commands }] = [this.situation(), this];
     if (!situation) return [];
     const down = this.ring.members.flatMap((one) => {
+      if (commands.removing.has(one.name)) return [];
       const mayRestart = one.state === 'killed' && one.observed?.report?.acceptsFaults;
       return mayRestart || commands.canAdopt(one) ? one.name : [];
     });
@@ -191,6 +192,8 @@ export class LiveShop implements ShopRing {
     const { shoppers, key, ui } = ring;
     if (!situation) return { text: 'Asking the nodes what they store…', waiting: 'Waiting…' };
     const { status } = situation.report.health;
+    const removal = pendingRemovalText(this.commands);
+    if (removal) return { text: removal, waiting: 'Removing…' };
     if (ring.follower.isSearching)
       return { text: 'The nodes are recording a write…', waiting: 'Waiting…' };
     if (this.afterStory) {

@@ -64,6 +64,8 @@ export function requestFrom(kind: OpKind, form: Form<OpKind>, client: string): U
 export class RemovalRefused extends Error {}
 
 export class Commands {
+  /** The nodes whose removal the ring has yet to accept or refuse. */
+  readonly removing = new Set<string>();
   readonly #ring: Target;
   /** The zones of the nodes that are being started, and have no name yet. */
   readonly #adding: string[] = [];
@@ -299,10 +301,19 @@ export class Commands {
       const Failure = error instanceof NoResponse || removal.isForced ? Error : RemovalRefused;
       throw new Failure(sentence(`The removal of ${name} failed: ${error.message}`));
     };
-    const abandoned = await this.#reports
-      .call(id, 'remove', removal, REMOVAL_TIMEOUT_MS)
-      .catch(refuse);
-    if (abandoned) this.#ring.ui.say(`The ${abandonedText(abandoned)}.`);
+    this.removing.add(name);
+    this.#ring.ui.changed();
+    try {
+      const abandoned = await this.#reports
+        .call(id, 'remove', removal, REMOVAL_TIMEOUT_MS)
+        .catch(refuse);
+      if (abandoned) this.#ring.ui.say(`The ${abandonedText(abandoned)}.`);
+      // Until the next report, the node would still seem to be a member.
+      await this.#reports.refresh();
+    } finally {
+      this.removing.delete(name);
+      this.#ring.update();
+    }
   }
 
   /** `node` is the one that the fault hits, if there is just one. */
