@@ -18,12 +18,15 @@ function isOutdated({ snap }: Facts, { kind, key, started_ms, latency_ms }: OpVi
 export function ownKeyAccount(key: string, facts: Facts | undefined): string {
   if (keyError(key)) return 'Type a key to see which nodes store it.';
   if (facts?.view?.key !== key) return 'Asking the nodes what they store of this key…';
-  const latest = facts.requests.find((op) => op.key === key);
-  const isOwn = latest?.client === CLIENTS[0];
+  const requests = facts.requests.map((op) =>
+    op.client === CLIENTS[0] ? { ...op, client: 'You' } : op,
+  );
+  const latest = requests.find((op) => op.key === key);
   const request = latest && !isOutdated(facts, latest) ? latest : undefined;
   return markedAccountOf({
     ...facts,
     keyName: visible(facts.keyName),
-    request: request && isOwn ? { ...request, client: 'You' } : request,
+    requests,
+    request,
   });
 }
