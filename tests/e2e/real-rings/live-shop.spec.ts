@@ -148,6 +148,7 @@ test('a blocked window is a link, and Start over ends it', async ({ page, contex
   await expect(window.getByRole('main')).toContainText('Switch back to that tab');
   expect(await violations(window)).toEqual([]);
   await page.getByText('More actions').click();
+  await expect(page.getByRole('button', { name: 'Put or get your own key' })).toBeVisible();
   await shop.startOver({ Nodes: '6' });
   await expect(shop.nodes).toHaveCount(6, SLOW);
   await expect(page).toHaveURL(/\?live=shop$/);

@@ -143,10 +143,14 @@ test('a ring keeps the settings of Start over, and new nodes take them', async (
   await expect(page.getByText(settings)).toBeVisible(SLOW);
   // The health panel moves the button when it appears.
   await expect(page.getByTestId('status')).toHaveText(/Healthy|Recovered/, SLOW);
-  await page.getByRole('button', { name: 'Add a worker' }).click();
+  await page.getByRole('button', { name: 'Add a worker' }).dblclick();
   await expect(live.node('G')).toBeVisible(SLOW);
   const tab = await Tab.open(context, await new Tab(page).invitation());
   await tab.isMember();
+  // The double click has added one worker.
+  await expect(
+    page.locator('.hosts li', { hasText: 'in this tab' }).locator('.node-tag'),
+  ).toHaveCount(7);
   await expect(tab.page.getByRole('alert')).toHaveCount(0);
   await tab.put('k', 'v');
   await expect(tab.result).toContainText('supersedes every version with an earlier timestamp');

@@ -44,7 +44,7 @@ export class Panel {
       ${gossipButton} ${shoppersButton(ring)} ${countdowns(ring, commands)}
       <section class="hosts"><h2>Where the nodes run</h2>
         <ul>${this.#hosts()}</ul> ${this.#zones()} ${this.#settings()}
-        <button class="btn" ?disabled=${commands.room < 1} @click=${add}
+        <button class="btn" data-once ?disabled=${commands.room < 1} @click=${add}
           >${commands.room < 1 ? 'The ring is full' : 'Add a worker'}</button></section>
       ${this.#partitionForm()}
       <details><summary>${KEY_FORM_TITLE}</summary>${this.form.template()}</details>

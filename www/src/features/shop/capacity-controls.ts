@@ -51,7 +51,7 @@ export class CapacityControls {
       await this.ring.act(commands);
       this.#isScaling = false;
     };
-    return html`<button class="btn" aria-disabled=${obstacle !== ''} @click=${press}>${label}</button>`;
+    return html`<button class="btn" data-once aria-disabled=${obstacle !== ''} @click=${press}>${label}</button>`;
   }
 
   #preview = ({ target }: Event): void => {
