@@ -140,11 +140,11 @@ api! {
     pub struct CheckNews {
         pub lost: Vec<PageWrite>,
         /// Null unless the check describes the present ring.
-        pub work: Option<RecoveryWork>,
+        pub work: Option<MemberWork>,
     }
 
     /// What the members have done for a recovery. They are given by their indices.
-    pub struct RecoveryWork {
+    pub struct MemberWork {
         /// The hints that were delivered since the previous check, of those that a check had seen.
         pub delivered: Vec<HintGroup>,
         /// The records that each has received as a range's new replica, since the latest action.

@@ -4,12 +4,10 @@ use wasm_bindgen::prelude::*;
 
 use super::Peer;
 use crate::api::check::{CheckRound, JournalDamage, NodeProbe};
-use crate::base::blob::Key;
 use crate::base::id::NodeId;
-use crate::data::version::{Content, Version};
-use crate::host::check::{Absence, Check, Knowledge, Location};
+use crate::host::check::{Absence, Check, Location};
 use crate::wasm::{clock, said, to_js};
-use crate::wire::{self, probe};
+use crate::wire::probe;
 
 #[wasm_bindgen]
 impl Peer {
@@ -49,30 +47,6 @@ impl HealthCheck {
     #[wasm_bindgen(constructor)]
     pub fn new(entry: u32, lists_keys: bool) -> HealthCheck {
         HealthCheck(Check::new(NodeId(entry), lists_keys))
-    }
-
-    /// Asks what has become of an acknowledged put, given the context that it returned.
-    #[wasm_bindgen(js_name = addWrite)]
-    pub fn add_write(
-        &mut self,
-        key: &str,
-        value: &str,
-        context: &str,
-        may_be_lost: bool,
-    ) -> Result<(), JsError> {
-        let key = Key::new(key.as_bytes());
-        let clock = wire::context_from_text(context, &key).map_err(said)?.clock;
-        let content = Content { value: value.as_bytes().into(), ..Content::default() };
-        let outline = Version::new(clock, content.outline().into());
-        self.0.know(key, Knowledge::Write { outline, may_be_lost });
-        Ok(())
-    }
-
-    /// Names a key that existed earlier, so that it is counted while its replicas are down.
-    #[wasm_bindgen(js_name = addKey)]
-    pub fn add_key(&mut self, key: &str, is_lost: bool) {
-        let knowledge = if is_lost { Knowledge::Lost } else { Knowledge::Existed };
-        self.0.know(Key::new(key.as_bytes()), knowledge);
     }
 
     #[wasm_bindgen(js_name = nextRound, unchecked_return_type = "CheckRound | null")]

@@ -1,6 +1,6 @@
 /** Keeps what the health checks have reported during a live ring's latest recovery. */
 
-import type { RecoveryWork } from '../../engine/types';
+import type { MemberWork } from '../../engine/types';
 import { type Flight, type Gain, gainsOf, periodOf } from '../../state/shop/recovery';
 import type { Situation } from '../../state/shop/situation';
 import type { Member } from './members';
@@ -40,7 +40,7 @@ export class RecoveryRecording {
     this.#frames = [frameOf(situation, members)];
   }
 
-  onCheck(situation: Situation, members: readonly Member[], work: RecoveryWork): void {
+  onCheck(situation: Situation, members: readonly Member[], work: MemberWork): void {
     const isObserved = situation.now < this.#checkedAt + GAP_MAX_MS;
     this.#checkedAt = situation.now;
     const [before, frame] = [this.present?.situation, frameOf(situation, members, work)];
@@ -66,7 +66,7 @@ export class RecoveryRecording {
   }
 }
 
-function frameOf(situation: Situation, all: readonly Member[], work?: RecoveryWork): RecoveryFrame {
+function frameOf(situation: Situation, all: readonly Member[], work?: MemberWork): RecoveryFrame {
   const records = (node: number) => recordsOf(all[node]?.observed?.report?.node);
   const gains = gainsOf(situation, records, (node) => work?.transferred[node] ?? 0);
   return { situation, gains, envelopes: [] };

@@ -5,12 +5,13 @@ use std::collections::BTreeMap;
 use wasm_bindgen::prelude::*;
 
 use super::{RingObserver, State};
-use crate::api::check::{CheckNews, CheckedHealth, NodeRepairs, RecoveryWork};
+use crate::api::check::{CheckNews, CheckedHealth, MemberWork, NodeRepairs};
 use crate::api::health::{
     HealthReport, HealthStatus, HintGroup, KeyMark, RingHealth, RingRecovery, Suspecting,
 };
+use crate::base::blob::Key;
 use crate::base::time::Instant;
-use crate::host::check::Check;
+use crate::host::check::{Check, Knowledge};
 use crate::incidents::hints::HintChanges;
 use crate::incidents::recovery::{Findings, Observation, RecoveryMeter, Work};
 use crate::incidents::reported_hints::{HolderReport, ReportedHints};
@@ -27,13 +28,13 @@ const COUNTERS_MAX: usize = 1_024;
 impl RingObserver {
     /// Returns a check that also looks for the page's writes, and for the keys of the last one.
     #[wasm_bindgen(js_name = beginCheck)]
-    pub fn begin_check(&mut self, entry: u32, lists_keys: bool) -> Result<HealthCheck, JsError> {
+    pub fn begin_check(&mut self, entry: u32, lists_keys: bool) -> HealthCheck {
         let mut check = HealthCheck::new(entry, lists_keys);
-        self.faults.ask_about_writes(&mut check)?;
+        self.faults.ask_about_writes(&mut check.0);
         for mark in self.faults.checked.iter().flat_map(|it| &it.picture.keys) {
-            check.add_key(&mark.key, false);
+            check.0.know(Key::new(mark.key.as_bytes()), Knowledge::Existed);
         }
-        Ok(check)
+        check
     }
 
     /// Takes in a finished check. The counts leave out `own_keys`. Returns null if it has no result.
@@ -158,7 +159,7 @@ impl State {
     }
 
     /// Returns the nodes' work, unless the ring has changed since the check began.
-    fn observe_check(&mut self, check: &Check, now: f64) -> Option<RecoveryWork> {
+    fn observe_check(&mut self, check: &Check, now: f64) -> Option<MemberWork> {
         let checked = self.checked.as_ref().filter(|it| it.is_current(&self.faults))?;
         let health = self.health(now)?;
         let (recovery, members) = (&mut self.recovery, &self.faults.members);
@@ -178,7 +179,7 @@ impl State {
         recovery.observe(now, &health, work, findings);
         let transferred =
             members.all.iter().map(|it| *recovery.transferred.get(&it.id).unwrap_or(&0));
-        Some(RecoveryWork { delivered, transferred: transferred.collect() })
+        Some(MemberWork { delivered, transferred: transferred.collect() })
     }
 }
 

@@ -7,12 +7,12 @@ use super::outcomes::clock_of;
 use super::{RingObserver, State};
 use crate::api::check::{PageLosses, PageWrite};
 use crate::api::health::LostWrite;
+use crate::base::blob::Key;
 use crate::base::time::Instant;
 use crate::data::version::{Content, Version, Versioning};
 use crate::host::check::{Check, Knowledge};
 use crate::incidents::acknowledged::{AcknowledgedWrites, Risks, Write};
 use crate::incidents::losses;
-use crate::wasm::peer::check::HealthCheck;
 use crate::wasm::{said, to_js};
 
 #[derive(Default)]
@@ -80,21 +80,22 @@ impl RingObserver {
 
 impl State {
     /// Makes a new check look for every write.
-    pub(super) fn ask_about_writes(&mut self, check: &mut HealthCheck) -> Result<(), JsError> {
+    pub(super) fn ask_about_writes(&mut self, check: &mut Check) {
         let Writes { acknowledged, asked } = &mut self.writes;
         let may_be_discarded = self.shop.versioning != Versioning::Dotted;
         asked.clear();
         for write in acknowledged.all() {
             let may_be_destroyed =
                 Instant::from_ms_f64(self.faults.risk_ms()) > write.acknowledged_at;
-            let PageWrite { key, value, context, .. } = &write.put;
-            check.add_write(key, value, context, may_be_destroyed)?;
+            let Version { clock, content, .. } = &write.version;
+            let outline = Version::new(clock.clone(), content.outline().into());
+            let knowledge = Knowledge::Write { outline, may_be_lost: may_be_destroyed };
+            check.know(Key::new(write.put.key.as_bytes()), knowledge);
             asked.push((write.clone(), Risks { may_be_destroyed, may_be_discarded }));
         }
         for (key, ..) in acknowledged.losses.destroyed() {
-            check.0.know(key.clone(), Knowledge::Lost);
+            check.know(key.clone(), Knowledge::Lost);
         }
-        Ok(())
     }
 
     /// Returns the writes that the check has found to be lost.
