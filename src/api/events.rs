@@ -49,6 +49,9 @@ api! {
         /// Set if it has failed without a word from `via`, which was down or did not respond in time.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub is_unanswered: Option<bool>,
+        /// Set if a real node's response has exceeded a packet.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub is_too_large: Option<bool>,
         pub need: u32,
         pub got: usize,
         pub answers: Vec<Answer>,

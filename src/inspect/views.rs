@@ -366,6 +366,7 @@ pub fn op(world: &World, op: &OpRecord) -> api::OpView {
         outcome: (&op.outcome).into(),
         error: error.map(str::to_owned),
         definite,
+        is_too_large: None,
         is_unanswered: op.is_unanswered.then_some(true),
         need: op.need,
         got: op.acknowledged.iter().filter(is_counted).count(),

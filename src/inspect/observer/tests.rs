@@ -4,10 +4,10 @@ use super::*;
 use crate::api::observer::{KeyCopies, Step};
 use crate::api::traces::ChangeReason;
 use crate::base::id::NodeId;
-use crate::observer::reports::{ReportObserver, Times};
 use crate::base::time::{Now, WallTime};
 use crate::host::founders::Founder;
 use crate::host::{Founding, Host, Start};
+use crate::observer::reports::{ReportObserver, Times};
 use crate::protocol::message::{Op, Put};
 use crate::settings::peer::PeerOptions;
 use crate::wire::Secret;
@@ -165,7 +165,10 @@ fn a_write_is_reported_under_one_exchange_by_its_coordinator_and_its_replicas() 
     );
     assert_eq!(ring.story(C, 0), "receive change send");
     assert_eq!(ring.story(D, 0), "");
-    let exchange = |node| { let steps = ring.steps(&mut ReportObserver::default(), node, 0); steps.into_iter().find_map(|one| one.exchange) };
+    let exchange = |node| {
+        let steps = ring.steps(&mut ReportObserver::default(), node, 0);
+        steps.into_iter().find_map(|one| one.exchange)
+    };
     assert_eq!(exchange(A), exchange(C));
     assert_eq!(ring.story(A, ring.report(A, 0).next_event), "");
 }
@@ -278,7 +281,8 @@ fn a_request_is_the_same_in_whichever_order_its_nodes_report() {
         (changes.collect::<Vec<_>>(), calls.collect::<Vec<_>>(), route.unreached)
     };
     let ([a, b, c, d], write) = ([A, 1, C, D].map(|node| ring.id(node).0), ChangeReason::Write);
-    let changes = vec![(a, None, write, None), (b, None, write, Some(a)), (d, Some(c), write, Some(a))];
+    let changes =
+        vec![(a, None, write, None), (b, None, write, Some(a)), (d, Some(c), write, Some(a))];
     let calls = vec![(a, None, false), (b, None, false), (c, None, true), (d, Some(c), false)];
     for order in [[A, 1, D], [D, 1, A], [1, A, D]] {
         assert_eq!(observe(order), (changes.clone(), calls.clone(), vec![c]));

@@ -160,7 +160,8 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
 /** Returns the cart's repairs since the latest request or fault, as far as the picture has shown them. */
 function repairedOf(ring: LiveRing): Repaired | undefined {
   const { reports, replay } = ring;
-  const all = reports?.observer.repairs(CART, Math.max(replay.endedAt, topicBeganAt(ring))) ?? [];
+  const since = Math.max(replay.endedAt, topicBeganAt(ring), ring.faults.former_members_ms);
+  const all = reports?.observer.repairs(CART, since) ?? [];
   const nameOf = (id: number | null) => ring.members.find((member) => member.id === id)?.name;
   const recoveries = all.flatMap(({ reason, node, source, was_empty, exchange, ...rest }) => {
     const to = nameOf(node);

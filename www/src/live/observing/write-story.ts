@@ -10,7 +10,6 @@ import { duration, shortened } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
 import { contents } from './examples';
 import { type Member, partitionOf } from './members';
-import { reachableReplicas } from './saved-changes';
 import { transportTo } from './transports';
 
 /** The ring at the time of the write. */
@@ -128,12 +127,13 @@ class WriteStory {
       ? `The write failed after ${duration(latency_ms)}, but its copies remain.`
       : `The write succeeded in ${duration(latency_ms)}: ${this.#names(...this.#counted)} acknowledged it.`;
     this.#add(result + rest, holders, this.#sent);
-    const { ring, members, placement, hasHandoff } = this.setting;
+    const { ring, observer, placement, hasHandoff } = this.setting;
     if (route.is_failed || ring.quorum !== 'sloppy') return;
+    const answers = placement.replicas.map((it) => observer.reaches(this.#coordinator, it));
     const verdict = strictVerdict({
       w: this.#need,
       acknowledged: route.replicas.length,
-      reachable: reachableReplicas(members, this.#coordinator, placement.replicas),
+      reachable: answers.includes(undefined) ? undefined : answers.filter(Boolean).length,
       hints: hints.length,
       absent: owners,
       hasHandoff,
