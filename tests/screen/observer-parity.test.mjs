@@ -109,6 +109,8 @@ async function real(seed, settings, moves) {
   let account;
   await withVisit({ seed, hosts: 'durable-object', settings }, async (one) => {
     const { ring, commands, world } = one;
+    // Founders begin with a refill, which would repair what the first fault leaves.
+    await world.scheduler.pass(6_000);
     for (const move of moves) {
       const { do: verb, node, ...request } = move;
       await one.run(JSON.stringify(move), () => {

@@ -131,7 +131,7 @@ export interface CheckNews {
     /**
      * Null unless the check describes the present ring.
      */
-    work: RecoveryWork | null;
+    work: MemberWork | null;
 }
 
 /**
@@ -1217,6 +1217,20 @@ export interface MemberStatus {
 }
 
 /**
+ * What the members have done for a recovery. They are given by their indices.
+ */
+export interface MemberWork {
+    /**
+     * The hints that were delivered since the previous check, of those that a check had seen.
+     */
+    delivered: HintGroup[];
+    /**
+     * The records that each has received as a range's new replica, since the latest action.
+     */
+    transferred: number[];
+}
+
+/**
  * Whether a node belongs to its ring.
  */
 export type Membership = "joining" | "member" | "leaving" | "removed";
@@ -1272,8 +1286,6 @@ export interface Move {
 }
 
 export type NewsKind = "join" | "leave" | "failure" | "recovery";
-
-export type NoResult = "silence" | "too-large";
 
 export interface NodeCheck {
     name: string;
@@ -1512,10 +1524,6 @@ export interface OpView {
     outcome: Outcome;
     error?: string;
     /**
-     * Present if the client has got no result from its node.
-     */
-    no_result?: NoResult;
-    /**
      * Whether a failed operation certainly had no effect.
      */
     definite?: boolean;
@@ -1523,6 +1531,10 @@ export interface OpView {
      * Set if it has failed without a word from `via`, which was down or did not respond in time.
      */
     is_unanswered?: boolean;
+    /**
+     * Set if a real node's response has exceeded a packet.
+     */
+    is_too_large?: boolean;
     need: number;
     got: number;
     answers: Answer[];
@@ -1857,20 +1869,6 @@ export interface RecoveryTrace {
      * When the ring was healthy again, which ends the trace.
      */
     ended_ms: number | null;
-}
-
-/**
- * What the members have done for a recovery. They are given by their indices.
- */
-export interface RecoveryWork {
-    /**
-     * The hints that were delivered since the previous check, of those that a check had seen.
-     */
-    delivered: HintGroup[];
-    /**
-     * The records that each has received as a range's new replica, since the latest action.
-     */
-    transferred: number[];
 }
 
 export type RecoveryWork = "handoff" | "repair" | "transfer";

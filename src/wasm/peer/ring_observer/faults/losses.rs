@@ -87,8 +87,8 @@ impl State {
         for write in acknowledged.all() {
             let may_be_destroyed =
                 Instant::from_ms_f64(self.faults.risk_ms()) > write.acknowledged_at;
-            let Version { clock, content, .. } = &write.version;
-            let outline = Version::new(clock.clone(), content.outline().into());
+            let outline = write.version.content.outline();
+            let outline = Version::new(write.version.clock.clone(), outline.into());
             let knowledge = Knowledge::Write { outline, may_be_lost: may_be_destroyed };
             check.know(Key::new(write.put.key.as_bytes()), knowledge);
             asked.push((write.clone(), Risks { may_be_destroyed, may_be_discarded }));
