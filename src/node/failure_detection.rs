@@ -11,8 +11,7 @@
 use crate::base::id::{NodeId, RequestId};
 use crate::base::time::Instant;
 use crate::node::Node;
-use crate::protocol::evidence::Evidence;
-use crate::protocol::message::{Message, Notice, Outbox, Suspicion, Unanswered};
+use crate::protocol::message::{Evidence, Message, Notice, Outbox, Suspicion, Unanswered};
 use crate::protocol::profile::Rule;
 
 impl Node {

@@ -17,8 +17,7 @@ use crate::base::pool::Pooled;
 use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::{CoarseInstant, Instant};
 use crate::node::Node;
-use crate::protocol::evidence::Evidence;
-use crate::protocol::message::{Asks, Beat, Beats, Message, Notice, Outbox, Wanted};
+use crate::protocol::message::{Asks, Beat, Beats, Evidence, Message, Notice, Outbox, Wanted};
 
 impl Node {
     /// Once a second with one member drawn at random, suspected or not, so that a healed cut

@@ -6,22 +6,11 @@
 use smallvec::SmallVec;
 
 use crate::base::id::NodeId;
+pub use crate::protocol::message::Evidence;
 use crate::protocol::message::{Asks, Input, Message, Notice, Outbox, Suspicion};
 
 /// The most gossip exchanges that are followed at a time.
 const EXCHANGES_MAX: usize = 8;
-
-/// See `LearnedBy` in the API.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Evidence {
-    Gossip(NodeId),
-    OldHeartbeat,
-    Timeout,
-    Probe,
-    Traffic,
-    #[default]
-    Command,
-}
 
 /// Follows one node. Requests and transfers also carry views, so a view counts as gossip only if
 /// an exchange with its sender is open.

@@ -4,7 +4,6 @@ use crate::base::blob::Key;
 use crate::base::id::{NodeId, PartitionId, RequestId};
 use crate::base::time::Instant;
 use crate::data::version::{Actor, Dot, Record};
-use crate::protocol::evidence::Evidence;
 use crate::protocol::message::{Detail, Mechanism, Origin, Replica};
 
 /// For eyes only: dropping every notice changes nothing that happens.
@@ -183,6 +182,18 @@ impl Notice {
             _ => None,
         }
     }
+}
+
+/// See `LearnedBy` in the API.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Evidence {
+    Gossip(NodeId),
+    OldHeartbeat,
+    Timeout,
+    Probe,
+    Traffic,
+    #[default]
+    Command,
 }
 
 /// A request of the node that has timed out.
