@@ -217,10 +217,10 @@ export class Witness {
     this.replicas().includes(name) ||
     (this.suffered(name, 'leave') && Boolean(this.nodes[name]?.keys[this.key]));
 
-  /** Siblings share one clock under a record clock, so only their values identify them. */
-  idOf = ({ clock, value }: Version): string =>
+  /** Siblings share one clock under a record clock, so only there the engine's id is used. */
+  idOf = ({ id, clock, value }: Version): string =>
     JSON.stringify([
-      this.settings.versioning === 'record-clock' || Object.entries(clock).sort(),
+      this.settings.versioning === 'record-clock' ? id : Object.entries(clock).sort(),
       value,
     ]);
 

@@ -43,7 +43,7 @@ export function writeAccount(facts: Facts, view: KeyView, write: OpView): KeySen
   const heard = isSaved ? successText(facts, view, write, copies) : failureText(facts, write);
   const about = { subject: made, isNodeSpared };
   const isReplaced = isSuperseded(facts, view, write);
-  if (made.length === 0 && isSaved && !isReplaced && isLost(facts, write)) {
+  if (made.length === 0 && isSaved && !isReplaced && isLost(facts, view, write)) {
     const loss = `${subjectOf(write)} succeeded, but it is lost: no node stores it any more.`;
     const moral = 'An acknowledgement does not survive the loss of every copy.';
     const left = view.alive.length > 0 ? essential(newestText(facts, view)) : moral;
@@ -125,8 +125,12 @@ function furtherFaultTexts(
   return unique(sentences);
 }
 
-const isLost = (facts: Facts, write: OpView): boolean =>
-  !facts.unreported?.length && Boolean(facts.lost?.some((one) => hasMade(write, one)));
+/** The engine lists one lost write for each key. If nothing of the key is left, its siblings are lost too. */
+function isLost({ lost, unreported }: Facts, view: KeyView, write: OpView): boolean {
+  const loss = lost?.find(({ key }) => key === write.key);
+  if (!loss || unreported?.length) return false;
+  return hasMade(write, loss) || (view.alive.length === 0 && loss.at_ms >= write.started_ms);
+}
 
 /** Returns the latest successful read of a write's key that began after the write. */
 const readSince = ({ requests }: Facts, write: OpView): OpView | undefined =>

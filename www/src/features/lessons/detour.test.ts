@@ -98,7 +98,8 @@ test.each([[[]], [[kill('C')]]])(
 );
 
 test('a coordinator that read repair updates is not named as the source', async () => {
-  const { act } = await playing(12, 5);
+  const { act, guide } = await playing(12, 5);
+  await guide.choose(0);
   expect(await act(isolate('F'))).toContain('Read repair updated A and B from C after');
 });
 
@@ -118,7 +119,8 @@ test('the owner of a stranded hint can be restarted too', async () => {
 });
 
 test('the lesson’s own heal does not end the visitor’s fault, unless the visitor has', async () => {
-  const { actions, act, run } = await playing(5, 6);
+  const { act, actions, guide, run } = await playing(5, 6);
+  await guide.choose(0);
   await actions.act(kill('B'));
   await actions.act(kill('C'));
   await act({ restart: { node: 'C' } });
