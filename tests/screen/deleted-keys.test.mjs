@@ -29,7 +29,7 @@ function formOf(one) {
   return { keyRing, client, send };
 }
 
-const summaries = ({ ring }) => ring.members.map((it) => summaryOf(it, CART, ring.reports.names));
+const summaries = ({ ring }) => ring.members.map((it) => summaryOf(it, CART, ring.reports));
 
 test('a tombstone beside a value is no sibling, and no read lacks it', () =>
   withVisit(RING, async (one) => {

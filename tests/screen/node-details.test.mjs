@@ -22,7 +22,7 @@ test.each(HOSTS)('the details of a %s agree with its store', (hosts, place, tran
       await one.run('put', () => commands.request({ kind: 'put', key: CART, value, via }).done);
     }
     await world.scheduler.pass(3_000);
-    const summary = (member) => summaryOf(member, CART, ring.reports.names);
+    const summary = (member) => summaryOf(member, CART, ring.reports);
     expect(summary(ring.member(victim))).toEqual({ place, is: 'killed', hasLostDisk: false });
 
     const running = ring.members.filter(({ name }) => name !== victim);
@@ -45,6 +45,6 @@ test.each(HOSTS)('the details of a %s agree with its store', (hosts, place, tran
     expect(copies.some(({ hintFor }) => hintFor === victim)).toBe(true);
 
     // Until the node reports on a newly selected key, the cart's versions do not stand in for it.
-    expect(summaryOf(ring.member(first), 'other', ring.reports.names).copies).toBeUndefined();
+    expect(summaryOf(ring.member(first), 'other', ring.reports).copies).toBeUndefined();
   }),
 );

@@ -12,7 +12,7 @@ import { hasLostDiskSince, largestQuorum, replicasOf } from './reach';
 
 const isStored = ({ snap }: Facts, key: string): boolean =>
   Object.values(snap.state.nodes).some(
-    ({ keys, hints }) => key in keys || hints.some((hint) => hint.key === key),
+    ({ keys = {}, hints }) => key in keys || hints.some((hint) => hint.key === key),
   );
 
 /** Returns the keys that have lost an acknowledged value during a what-if. */
@@ -25,7 +25,9 @@ export const lostKeysOf = ({ lost = [], began_ms = Infinity }: Facts): string[] 
 export function lostKeysText(facts: Facts): string {
   const lost = lostKeysOf(facts);
   if (lost.every((key) => key === facts.view?.key)) return '';
-  const stored = Object.values(facts.snap.state.nodes).flatMap(({ keys }) => Object.keys(keys));
+  const stored = Object.values(facts.snap.state.nodes).flatMap(({ keys = {} }) =>
+    Object.keys(keys),
+  );
   const { size } = new Set([...stored, ...lost]);
   const share = `${lost.length === size && size > 1 ? 'All' : `${lost.length} of`} ${counted(size, 'key')}`;
   return lost.some((key) => isStored(facts, key))

@@ -24,6 +24,7 @@ export function nodeAccount(facts: Facts, name: string): Sentences {
     const next = `It will restart empty. ${refill} refill ${refillText(facts, name)}.`;
     return { required: [`${status}, and has lost its disk.`, next] };
   }
+  if (!node.keys) return { required: [`${status}.`] };
   const keys = Object.entries(node.keys);
   const hints = node.hints.length > 0 ? ` and ${counted(node.hints.length, 'hint')}` : '';
   const stores = `${status}, and stores ${keys.length ? counted(keys.length, 'key') : 'no key'}${hints}.`;
@@ -33,7 +34,7 @@ export function nodeAccount(facts: Facts, name: string): Sentences {
   const others = Object.entries(state.nodes).filter(([other]) => isReachable(facts, other));
   const isElsewhere = (key: string, version: Version): boolean =>
     others.some(([, other]) =>
-      other.keys[key]?.some(
+      other.keys?.[key]?.some(
         ({ id, clock }) => id === version.id || descendsFrom(clock, version.clock),
       ),
     );

@@ -32,7 +32,7 @@ function topicOf(facts: Facts, outlook: Outlook, ring: RingOutlook): Sentences {
   const { change } = ring;
   const stores = Object.values(snap.state.nodes);
   const replicas = new Map(
-    [...(ring.replicas ?? [])].filter(([key]) => stores.some(({ keys }) => key in keys)),
+    [...(ring.replicas ?? [])].filter(([key]) => stores.some(({ keys = {} }) => key in keys)),
   );
   const absence = node && absenceOf(facts, node);
   // The count of a node's keys begins with that node's absence.

@@ -12,7 +12,7 @@ import { absenceOf, isReachable } from './reach';
 type Replicas = ReadonlyMap<string, readonly string[]>;
 
 const holdersOf = ({ snap }: Facts, key: string): string[] =>
-  Object.entries(snap.state.nodes).flatMap(([name, { keys }]) => (key in keys ? name : []));
+  Object.entries(snap.state.nodes).flatMap(([name, { keys = {} }]) => (key in keys ? name : []));
 
 function statusOf(facts: Facts, node: string): string {
   const absence = absenceOf(facts, node);

@@ -2,7 +2,6 @@
 
 import type { WorldNode, WorldState } from '../engine/types';
 import type { Member } from './observing/members';
-import { withoutHiddenTombstones } from './observing/stored';
 import type { LiveRing } from './ring';
 
 /** A node of this tab is described in full. Of another, only the key in the picture is known. */
@@ -30,13 +29,14 @@ export async function stateOf(ring: LiveRing): Promise<WorldState> {
 function reported({ members, reports }: LiveRing, member: Member): WorldNode {
   const nameOf = (id: number) => members.find((one) => one.id === id)?.name ?? '';
   const { key, view, report } = member.observed ?? {};
-  const copies = member.state === 'up' && key ? key.copies : [];
-  const replica = copies.find((copy) => copy.hint_for === null);
-  const versions = replica?.versions.map(({ version }) => version);
+  const stored =
+    key && reports?.observer.copies(key.key, Uint32Array.of(member.id), Float64Array.of());
+  const copies = member.state === 'up' && stored ? stored.copies : [];
+  const versions = copies.find((copy) => copy.hint_for === null)?.versions;
   const { nodes = [], owners = [] } = reports?.view?.ring ?? {};
   return {
     state: { up: 'up', killed: 'crashed', unknown: 'unknown' }[member.state] as WorldNode['state'],
-    keys: key && versions ? { [key.key]: withoutHiddenTombstones(versions) } : {},
+    keys: key && versions ? { [key.key]: versions } : {},
     hints: copies.flatMap(({ hint_for }) =>
       hint_for === null ? [] : { for: nameOf(hint_for), key: key?.key ?? '' },
     ),

@@ -17,6 +17,7 @@ import {
   isSuspectedByAll,
   limitOf,
   type Outage,
+  outagesOf,
 } from '../state/detection';
 import { AHEAD_MS, type Engine } from '../state/outlook/outlook';
 import type { RunView } from '../state/run-store';
@@ -29,11 +30,7 @@ const COMMAND_MS = 0.1;
 /** The news of a return is drawn for this long, which plays slowly. */
 const ARRIVAL_MS = 10;
 
-interface Kill extends Outage {
-  hasLostDisk: boolean;
-}
-
-interface Track extends Kill {
+interface Track extends Outage {
   /** Each change of an opinion, in the order of time. */
   opinions: NodeOpinion[];
   rules?: GossipRules;
@@ -47,26 +44,17 @@ export interface Passage {
   to_ms: number;
 }
 
-/** Returns each node's latest outage, since the last kill that found all nodes up. */
-function outagesIn({ actions, now, ring }: Snapshot): Kill[] {
-  const outages = new Map<string, Kill>();
-  for (const { kind, nodes, from_ms, to_ms = Infinity } of actions) {
-    if (kind !== 'kill' && kind !== 'erase') continue;
-    if ([...outages.values()].every((it) => (it.to_ms ?? Infinity) <= from_ms)) outages.clear();
-    const outage = { from_ms, to_ms: to_ms <= now ? to_ms : undefined };
-    for (const name of nodes) outages.set(name, { ...outage, name, hasLostDisk: kind === 'erase' });
-  }
-  // The record drops the suspicions of a node once that has been removed.
-  return [...outages.values()].filter(
+/** The record drops the suspicions of a node once that has been removed. */
+const outagesIn = ({ actions, now, ring }: Snapshot): Outage[] =>
+  outagesOf(actions, now).filter(
     ({ name, to_ms = now }) => now - to_ms < AHEAD_MS && !hasLeft(ring, name),
   );
-}
 
 /**
  * Returns the latest move, if that was the kill of one node between two requests, which a passage
  * follows. The kill of a second replica has none, so that the next write meets a timeout.
  */
-export function passageKill(run: RunView, cart: Cart): Kill | undefined {
+export function passageKill(run: RunView, cart: Cart): Outage | undefined {
   const { actions, ops, ring } = cart.snap;
   const [kill] = byInterest(outagesIn(cart.snap), cart.replicas);
   if (!kill || kill.to_ms !== undefined || run.settings.failure_detection === 'local')

@@ -1,7 +1,8 @@
 /** Chooses the key that a view shows: in the shop, the selected cart or one that a fault affected. */
 
 import { nodeOf } from '../engine/actions';
-import type { KeyState, WorldState } from '../engine/types';
+import type { RingState } from '../engine/protocol';
+import type { KeyState } from '../engine/types';
 import type { App } from './app';
 import { CART } from './content/scenarios';
 import type { RunView } from './run-store';
@@ -63,9 +64,11 @@ export function affectedCarts(run: RunView): Map<string, number> {
 }
 
 /** Returns the keys of which two nodes store different versions. */
-function differingKeys({ nodes }: WorldState): Set<string> {
+function differingKeys({ nodes }: RingState): Set<string> {
   const [stored, differing] = [new Map<string, string>(), new Set<string>()];
-  for (const [key, versions] of Object.values(nodes).flatMap(({ keys }) => Object.entries(keys))) {
+  for (const [key, versions] of Object.values(nodes).flatMap(({ keys = {} }) =>
+    Object.entries(keys),
+  )) {
     const ids = versions
       .map(({ id }) => id)
       .sort()

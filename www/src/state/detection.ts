@@ -3,7 +3,7 @@
  * answers, which the narrator and the drawing both read. Nodes are given by their names.
  */
 
-import type { GossipRules, Means, NodeOpinion } from '../engine/types';
+import type { GossipRules, Means, NodeOpinion, RunAction } from '../engine/types';
 
 /** What has ended a suspicion. */
 export interface Trust {
@@ -69,6 +69,19 @@ export interface Outage {
   from_ms: number;
   /** Absent while the node is down. */
   to_ms?: number;
+  hasLostDisk: boolean;
+}
+
+/** Returns each node's latest outage, since the last kill that found all nodes up. */
+export function outagesOf(actions: readonly RunAction[], now: number): Outage[] {
+  const outages = new Map<string, Outage>();
+  for (const { kind, nodes, from_ms, to_ms = Infinity } of actions) {
+    if (kind !== 'kill' && kind !== 'erase') continue;
+    if ([...outages.values()].every((it) => (it.to_ms ?? Infinity) <= from_ms)) outages.clear();
+    const outage = { from_ms, to_ms: to_ms <= now ? to_ms : undefined };
+    for (const name of nodes) outages.set(name, { ...outage, name, hasLostDisk: kind === 'erase' });
+  }
+  return [...outages.values()];
 }
 
 /** Returns the outages to follow: nodes that are down first, then the replica that failed first. */

@@ -3,6 +3,8 @@
  * A sign is told by shape and letter; the family gives the hue and the trail.
  */
 
+import * as Kind from '../../pkg/kinds.js';
+
 export type Family = 'write' | 'read' | 'hint' | 'member' | 'entropy' | 'bad';
 /** Gossip and hashes are everywhere and always: they stay a texture behind what is told. */
 export const isQuiet = (family: Family): boolean => family === 'member' || family === 'entropy';
@@ -56,65 +58,68 @@ const hollow = (d: string, dash?: number[]): Part => ({
 });
 const sign = (d: string): Part => ({ paint: 'sign', d });
 
-/** In the order of the frame's `kind`. */
-export const GLYPHS: readonly Glyph[] = [
-  glyph('put', 'write', [body(POINTER)], 'P', true),
-  glyph('put acknowledgement', 'write', [body(DOT), sign(PLUS)]),
-  glyph('put rejected', 'write', [body(DOT), sign(MINUS)]),
-  glyph('get', 'read', [body(POINTER)], 'G', true),
-  glyph('get reply', 'read', [body(CARD), sign(PLUS)]),
-  glyph('get reply: not found', 'read', [body(CARD), sign(MINUS)]),
-  glyph('read repair', 'read', [body(CROSS)]),
-  glyph('hint', 'hint', [body(ENVELOPE), { paint: 'flap', d: FLAP }], 'owner'),
-  glyph(
+/** By the frame's `kind`. */
+export const GLYPHS: readonly Glyph[] = Object.assign([], {
+  [Kind.Put]: glyph('put', 'write', [body(POINTER)], 'P', true),
+  [Kind.PutAccepted]: glyph('put acknowledgement', 'write', [body(DOT), sign(PLUS)]),
+  [Kind.PutRefused]: glyph('put rejected', 'write', [body(DOT), sign(MINUS)]),
+  [Kind.Get]: glyph('get', 'read', [body(POINTER)], 'G', true),
+  [Kind.GetFound]: glyph('get reply', 'read', [body(CARD), sign(PLUS)]),
+  [Kind.GetNothing]: glyph('get reply: not found', 'read', [body(CARD), sign(MINUS)]),
+  [Kind.ReadRepair]: glyph('read repair', 'read', [body(CROSS)]),
+  [Kind.Hint]: glyph('hint', 'hint', [body(ENVELOPE), { paint: 'flap', d: FLAP }], 'owner'),
+  [Kind.Handoff]: glyph(
     'handoff',
     'hint',
     [body(ENVELOPE), { paint: 'flap', d: FLAP }, { paint: 'head', d: 'M18 -5L25 0L18 5' }],
     'owner',
   ),
-  glyph('handoff acknowledgement', 'hint', [body(DOT), sign(PLUS)]),
-  glyph('gossip', 'member', [hollow(CIRCLE, [3.4, 2.9])]),
-  glyph('news', 'member', [
+  [Kind.HandoffAnswer]: glyph('handoff acknowledgement', 'hint', [body(DOT), sign(PLUS)]),
+  [Kind.GossipDigest]: glyph('gossip', 'member', [hollow(CIRCLE, [3.4, 2.9])]),
+  [Kind.GossipNews]: glyph('news', 'member', [
     hollow(CIRCLE),
     body('M-3.6 0A3.6 3.6 0 1 1 3.6 0A3.6 3.6 0 1 1 -3.6 0Z'),
   ]),
-  glyph('probe', 'member', [hollow(SQUARE)]),
-  glyph('probe reply', 'member', [body(SQUARE)]),
-  glyph('Merkle hashes', 'entropy', [hollow('M-9 -7H9L0 9Z')]),
-  glyph('forwarded request', 'write', [hollow(POINTER)], '', true),
-  glyph('forwarded reply', 'write', [hollow(DOT)]),
-  glyph('read repair acknowledgement', 'read', [body(DOT), sign(PLUS)]),
-  glyph('members and tokens', 'member', [body(CARD), sign(PLUS)]),
-  glyph('join request', 'member', [hollow(POINTER)], '', true),
-  glyph('not a replica', 'bad', [body(DOT), sign(MINUS)]),
-  glyph('transfer offer', 'entropy', [hollow(ENVELOPE)]),
-  glyph('transfer offer reply', 'entropy', [body(DOT), sign(PLUS)]),
-  glyph('transferred records', 'entropy', [body(ENVELOPE), { paint: 'flap', d: FLAP }]),
-  glyph('transfer acknowledgement', 'entropy', [body(DOT), sign(PLUS)]),
-  glyph('Merkle reply', 'entropy', [body('M-9 -7H9L0 9Z')]),
-  glyph('key hashes', 'entropy', [hollow('M-9 -7H9L0 9Z'), sign(PLUS)]),
-  glyph('differing records', 'entropy', [body(CARD), sign(PLUS)]),
-  glyph('requested records', 'entropy', [body(CARD)]),
-  glyph('repair acknowledgement', 'entropy', [body(DOT), sign(PLUS)]),
-  glyph('tombstone collection', 'entropy', [hollow(CARD), sign(MINUS)]),
-  glyph('tombstone reply', 'entropy', [body(DOT), sign(PLUS)]),
-];
+  [Kind.Probe]: glyph('probe', 'member', [hollow(SQUARE)]),
+  [Kind.ProbeAnswer]: glyph('probe reply', 'member', [body(SQUARE)]),
+  [Kind.Compare]: glyph('Merkle hashes', 'entropy', [hollow('M-9 -7H9L0 9Z')]),
+  [Kind.Forward]: glyph('forwarded request', 'write', [hollow(POINTER)], '', true),
+  [Kind.ForwardAnswer]: glyph('forwarded reply', 'write', [hollow(DOT)]),
+  [Kind.ReadRepairAnswer]: glyph('read repair acknowledgement', 'read', [body(DOT), sign(PLUS)]),
+  [Kind.View]: glyph('members and tokens', 'member', [body(CARD), sign(PLUS)]),
+  [Kind.Join]: glyph('join request', 'member', [hollow(POINTER)], '', true),
+  [Kind.NotHome]: glyph('not a replica', 'bad', [body(DOT), sign(MINUS)]),
+  [Kind.Offer]: glyph('transfer offer', 'entropy', [hollow(ENVELOPE)]),
+  [Kind.OfferAnswer]: glyph('transfer offer reply', 'entropy', [body(DOT), sign(PLUS)]),
+  [Kind.Transfer]: glyph('transferred records', 'entropy', [
+    body(ENVELOPE),
+    { paint: 'flap', d: FLAP },
+  ]),
+  [Kind.TransferAnswer]: glyph('transfer acknowledgement', 'entropy', [body(DOT), sign(PLUS)]),
+  [Kind.CompareAnswer]: glyph('Merkle reply', 'entropy', [body('M-9 -7H9L0 9Z')]),
+  [Kind.Keys]: glyph('key hashes', 'entropy', [hollow('M-9 -7H9L0 9Z'), sign(PLUS)]),
+  [Kind.KeysAnswer]: glyph('differing records', 'entropy', [body(CARD), sign(PLUS)]),
+  [Kind.Mend]: glyph('requested records', 'entropy', [body(CARD)]),
+  [Kind.MendAnswer]: glyph('repair acknowledgement', 'entropy', [body(DOT), sign(PLUS)]),
+  [Kind.Bury]: glyph('tombstone collection', 'entropy', [hollow(CARD), sign(MINUS)]),
+  [Kind.BuryAnswer]: glyph('tombstone reply', 'entropy', [body(DOT), sign(PLUS)]),
+});
 
 /** Which kind each of these answers: a legend has them in one line. */
 const ANSWERS: Readonly<Record<number, number>> = {
-  1: 0,
-  2: 0,
-  4: 3,
-  5: 3,
-  9: 8,
-  13: 12,
-  16: 15,
-  17: 6,
-  22: 21,
-  24: 23,
-  25: 14,
-  29: 28,
-  31: 30,
+  [Kind.PutAccepted]: Kind.Put,
+  [Kind.PutRefused]: Kind.Put,
+  [Kind.GetFound]: Kind.Get,
+  [Kind.GetNothing]: Kind.Get,
+  [Kind.HandoffAnswer]: Kind.Handoff,
+  [Kind.ProbeAnswer]: Kind.Probe,
+  [Kind.ForwardAnswer]: Kind.Forward,
+  [Kind.ReadRepairAnswer]: Kind.ReadRepair,
+  [Kind.OfferAnswer]: Kind.Offer,
+  [Kind.TransferAnswer]: Kind.Transfer,
+  [Kind.CompareAnswer]: Kind.Compare,
+  [Kind.MendAnswer]: Kind.Mend,
+  [Kind.BuryAnswer]: Kind.Bury,
 };
 
 /** Kinds that belong together, the one that names them first. */
@@ -126,10 +131,15 @@ export const KINDS: readonly (readonly number[])[] = GLYPHS.flatMap((_, kind) =>
 
 export const LOST: Glyph = glyph('lost', 'bad', [{ paint: 'cross', d: 'M-7 -7L7 7M-7 7L7 -7' }]);
 
-export const HINT = 7;
+export const HINT = Kind.Hint;
 
 /** Kinds whose arrival means that something was stored. */
-export const STORES: ReadonlySet<number> = new Set([0, 6, 7, 8]);
+export const STORES: ReadonlySet<number> = new Set([
+  Kind.Put,
+  Kind.ReadRepair,
+  Kind.Hint,
+  Kind.Handoff,
+]);
 
 export const glyphOf = (kind: number): Glyph => GLYPHS[kind] ?? LOST;
 

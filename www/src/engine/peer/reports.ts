@@ -4,12 +4,7 @@ import { Peer, RingObserver } from '../../../pkg/dynamo_peer.js';
 import type { Timers } from '../../../shared/host/clock';
 import type { Target } from '../../../shared/links/dialler';
 import { addressesBeside, Observer } from '../../../shared/observer/observer';
-import type {
-  ClientRequest,
-  Commands,
-  Report,
-  Runtime,
-} from '../../../shared/observer/protocol';
+import type { ClientRequest, Commands, Report, Runtime } from '../../../shared/observer/protocol';
 import { RingFaults } from '../../../shared/observer/ring-faults';
 import { isOnLoopback, type RingLink } from '../link';
 import type { KeyReport, ReportedView, Step } from '../types';
@@ -362,7 +357,9 @@ export class Reports {
 /** Whether the node's state has changed, or it has recorded an event. */
 function hasNews(before: Report | null, report: Report | null): boolean {
   const stateOf = (one: Report | null): string =>
-    JSON.stringify(one?.node ? { ...one, sent: null, gossip: null, node: { ...one.node, ...VOLATILE } } : one);
+    JSON.stringify(
+      one?.node ? { ...one, sent: null, gossip: null, node: { ...one.node, ...VOLATILE } } : one,
+    );
   return Boolean(report?.node?.events_ms.length) || stateOf(before) !== stateOf(report);
 }
 

@@ -13,12 +13,11 @@ import { showModal } from './start-over';
 
 type Running = Extract<NodeSummary, { is: 'running' }>;
 
-function copyRow({ hintFor, versions, omitted }: StoredCopy): TemplateResult {
+function copyRow({ hintFor, versions }: StoredCopy): TemplateResult {
   const siblings = html`<span>${markIcon('siblings')} siblings</span>`;
   return row(
     hintFor ? `hint for ${hintFor}` : 'replica',
-    html`${versions.map(valued)} ${omitted > 0 ? `and ${omitted} more` : nothing}
-      ${versions.length + omitted > 1 ? siblings : nothing}`,
+    html`${versions.map(valued)} ${versions.length > 1 ? siblings : nothing}`,
   );
 }
 
@@ -66,7 +65,7 @@ export class NodeDetails {
     const { run, key, reports } = this.ring;
     const member = this.ring.member(this.#name ?? '');
     if (!member || !reports) return nothing;
-    const summary = summaryOf(member, key, reports.names);
+    const summary = summaryOf(member, key, reports);
     const isRunning = summary.is === 'running';
     return html`<dialog class="node-details" aria-labelledby="node-details" ${ref(showModal)}
       @close=${this.#close}><form method="dialog">

@@ -29,7 +29,7 @@ export const cartTable = (app: Deps, key: string): TemplateResult =>
 
 function keysOf(app: Deps): string[] {
   const nodes = Object.values(app.run.snap?.state.nodes ?? {});
-  const stored = nodes.flatMap((node) => Object.keys(node.keys));
+  const stored = nodes.flatMap((node) => Object.keys(node.keys ?? {}));
   const hinted = nodes.flatMap((node) => node.hints.map((hint) => hint.key));
   return [...new Set([...stored, ...hinted])].sort(BY_NUMBER);
 }
@@ -38,7 +38,7 @@ function rowsOf(app: Deps, key: string): unknown[][] {
   const held = new Map<string, Held>();
   const hints: string[] = [];
   for (const [holder, node] of Object.entries(app.run.snap?.state.nodes ?? {})) {
-    for (const version of node.keys[key] ?? []) {
+    for (const version of node.keys?.[key] ?? []) {
       const one = held.get(version.id) ?? { version, by: [] };
       one.by.push(holder);
       held.set(version.id, one);

@@ -1,6 +1,7 @@
 /** Chooses the outages that Ann's cart follows, and asks the observer how the nodes notice them. */
 
 import type { Reports } from '../../engine/peer/reports';
+import type { RunAction } from '../../engine/types';
 import { CART } from '../../state/content/scenarios';
 import {
   byInterest,
@@ -10,7 +11,7 @@ import {
   followedOf,
   isSuspectedByAll,
   limitOf,
-  type Outage,
+  outagesOf,
 } from '../../state/detection';
 import { runningIds } from './faults';
 import type { Member } from './members';
@@ -18,6 +19,7 @@ import type { Member } from './members';
 interface WatchedRing {
   readonly reports: Reports | null;
   readonly members: readonly Member[];
+  readonly actions: readonly RunAction[];
   readonly isSettled: boolean;
   /** Whether the picture is the one of Ann's cart. */
   readonly isNarrated: boolean;
@@ -31,8 +33,6 @@ const isAtRest = ({ isDown, opinions }: Followed): boolean =>
   opinions.every(({ isPending, suspicion }) => !isPending && Boolean(suspicion) === isDown);
 
 export class LiveDetection {
-  /** Each member's latest outage, since the last kill that found all nodes up. */
-  #outages: (Outage & { id: number })[] = [];
   #answers: Omit<Detection, 'recent_ms'> = { followed: [], exchanges: [] };
 
   constructor(private readonly live: WatchedRing) {}
@@ -51,11 +51,15 @@ export class LiveDetection {
   update(): void {
     const { reports, members, isSettled, isNarrated } = this.live;
     if (!reports || !isSettled) return;
-    this.#noteOutages();
+    // The erasure of a disk whose node is down already begins no fault.
+    const faults = this.live.actions.filter(({ fault }) => fault);
+    const all = outagesOf(faults, performance.now()).flatMap((outage) =>
+      members.flatMap(({ id, name }) => (name === outage.name ? { ...outage, id } : [])),
+    );
     const { observer, names } = reports;
     const nameOf = (id: number): string => names.get(id) ?? 'another node';
     const key = members.find(({ observed }) => observed?.key?.key === CART)?.observed?.key;
-    const outages = isNarrated ? byInterest(this.#outages, key?.replicas.map(nameOf) ?? []) : [];
+    const outages = isNarrated ? byInterest(all, key?.replicas.map(nameOf) ?? []) : [];
     const running = runningIds(members);
     const followed = outages.map((outage) =>
       followedOf(outage, observer.opinions(outage.id, outage.from_ms, CART, running), nameOf),
@@ -69,21 +73,5 @@ export class LiveDetection {
       .filter(({ is_greeting, age_ms }) => !is_greeting && age_ms < EXCHANGE_MS)
       .map(({ from, to, age_ms }) => ({ from: nameOf(from), to: nameOf(to), age_ms }));
     this.#answers = { followed, silent, limit_ms, exchanges };
-  }
-
-  #noteOutages(): void {
-    const { members } = this.live;
-    const now = performance.now();
-    const stateOf = (id: number) => members.find((member) => member.id === id)?.state;
-    const before = this.#outages.filter(({ id }) => stateOf(id));
-    const lasting = before.filter(({ to_ms }) => to_ms === undefined);
-    const killed = members
-      .filter(({ id, state }) => state === 'killed' && !lasting.some((it) => it.id === id))
-      .map(({ id, name }) => ({ id, name, from_ms: now }));
-    for (const outage of lasting) if (stateOf(outage.id) === 'up') outage.to_ms = now;
-    const kept = before.filter(
-      ({ id }) => !killed.some((it) => lasting.length === 0 || it.id === id),
-    );
-    this.#outages = [...kept, ...killed];
   }
 }
