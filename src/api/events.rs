@@ -43,28 +43,26 @@ api! {
         pub outcome: Outcome,
         #[serde(skip_serializing_if = "Option::is_none")]
         pub error: Option<String>,
-        /// Present if the client has got no result from its node.
+        /// Only on real rings: whether the response exceeds a packet.
         #[serde(skip_serializing_if = "Option::is_none")]
-        pub no_result: Option<NoResult>,
+        pub is_too_large: Option<bool>,
         /// Whether a failed operation certainly had no effect.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub definite: Option<bool>,
+        /// Set if it has failed without a word from `via`, which was down or did not respond in time.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub is_unanswered: Option<bool>,
         pub need: u32,
         pub got: usize,
         pub answers: Vec<Answer>,
         pub versions: Vec<Version>,
+        /// The ids of the versions that a write has made, acknowledged or not: one for each of its
+        /// coordinators. Absent for a get, and if real nodes have not reported it.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub made: Option<Vec<String>>,
         /// The read missed a write that was acknowledged before it began.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub stale: Option<bool>,
-    }
-
-    #[derive(Copy, PartialEq, Eq)]
-    #[serde(rename_all = "kebab-case")]
-    pub enum NoResult {
-        /// The node did not respond before the client gave up.
-        Silence,
-        /// Only on real rings: the response exceeds a packet.
-        TooLarge,
     }
 
     /// A replica's acknowledgement.

@@ -23,7 +23,7 @@ api! {
         pub incidents: Vec<Incident>,
         /// When a node last went down, fell silent or came back, or the network last changed.
         pub fault_ms: f64,
-        /// When the members were last seen as they were before the latest join or removal.
+        /// Until when the reports show that no node knew of the latest join or removal.
         pub former_members_ms: f64,
         /// The member that left last.
         #[serde(skip_serializing_if = "Option::is_none")]

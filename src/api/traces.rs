@@ -1,5 +1,5 @@
-//! What a replay of a part of a run has recorded. Nodes are given by their index, and versions by
-//! their index in [`KeyTrace::versions`].
+//! What the observer has recorded of a part of a run. A simulated node is given by its index, a real
+//! one by its id, and a version by its index in [`KeyTrace::versions`].
 
 use super::outcomes::RequestOutcome;
 use super::value::Entries;
@@ -22,7 +22,7 @@ api! {
     #[derive(Copy, PartialEq, Eq)]
     #[serde(rename_all = "snake_case")]
     pub enum ChangeReason {
-        /// The node stored it when the trace began.
+        /// The node stored it before it was observed.
         Earlier,
         Write,
         Handoff,
@@ -70,6 +70,8 @@ api! {
     }
 
     pub struct TracedVersion {
+        /// As in [`Version::id`](super::Version::id).
+        pub id: String,
         /// The beginning of its value. Null for a tombstone.
         pub value: Option<String>,
         /// When it was written, by its coordinator's clock.
@@ -96,6 +98,8 @@ api! {
         pub reason: ChangeReason,
         /// The other node that took part, if there was one.
         pub peer: Option<u32>,
+        /// That node or, if it has only passed on a read's response, the replica that had the version.
+        pub source: Option<u32>,
     }
 
     #[derive(Default)]
@@ -125,7 +129,9 @@ api! {
         pub outcome: Option<RequestOutcome>,
         /// Why it has failed. Empty if it has not.
         pub error: String,
-        /// Whether the client gave up, because the node `via` did not respond.
+        /// Whether it has failed and certainly had no effect.
+        pub is_refused: bool,
+        /// As in [`OpView::is_unanswered`](super::OpView::is_unanswered).
         pub is_unanswered: bool,
         /// The queue of the node `via`, if that was slow or full when the request failed.
         pub backlog: Option<Backlog>,
@@ -160,6 +166,9 @@ api! {
         pub answered_ms: Option<f64>,
         /// When a response without a version arrived. It may be counted later, or never.
         pub empty_ms: Option<f64>,
+        /// When the caller gave up waiting for a response.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub timed_out_ms: Option<f64>,
         pub is_refused: bool,
         /// The node's response to a read.
         pub versions: Vec<u32>,

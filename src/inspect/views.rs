@@ -365,12 +365,14 @@ pub fn op(world: &World, op: &OpRecord) -> api::OpView {
         latency_ms: op.finished.map(|finished| (finished - op.started).as_ms_f64()),
         outcome: (&op.outcome).into(),
         error: error.map(str::to_owned),
-        no_result: op.is_unanswered.then_some(api::NoResult::Silence),
         definite,
+        is_too_large: None,
+        is_unanswered: op.is_unanswered.then_some(true),
         need: op.need,
         got: op.acknowledged.iter().filter(is_counted).count(),
         answers: op.acknowledged.iter().map(answer).collect(),
         versions: versions(world, &op.versions),
+        made: (op.kind != OpKind::Get).then(|| op.made().map(api::id_text).collect()),
         stale: op.is_stale.then_some(true),
     }
 }

@@ -447,7 +447,6 @@ mod tests {
         OpRecord {
             name: "g1".into(),
             client: None,
-            is_unanswered: false,
             kind: OpKind::Get,
             key: Key::new(b"k"),
             via: None,

@@ -126,7 +126,7 @@ export interface CheckNews {
     /**
      * Null unless the check describes the present ring.
      */
-    work: RecoveryWork | null;
+    work: MemberWork | null;
 }
 
 /**
@@ -359,7 +359,7 @@ export interface FaultHistory {
      */
     fault_ms: number;
     /**
-     * When the members were last seen as they were before the latest join or removal.
+     * Until when the reports show that no node knew of the latest join or removal.
      */
     former_members_ms: number;
     /**
@@ -852,6 +852,25 @@ export interface JudgedRead {
     returned: string[];
 }
 
+/**
+ * What some nodes store of a key.
+ */
+export interface KeyCopies {
+    copies: NodeCopy[];
+    /**
+     * The versions that no stored version supersedes.
+     */
+    newest: Version[];
+    /**
+     * The dot of each version by its id, if the ring uses dots.
+     */
+    dots: Entries<string>;
+    /**
+     * The nodes that may store more, or less, than they have reported.
+     */
+    unreported: number[];
+}
+
 export interface KeyCounts {
     replicated: number;
     hinted: number;
@@ -867,6 +886,17 @@ export interface KeyMark {
      */
     angle: number;
     state: KeyState;
+}
+
+/**
+ * Some of a node's keys, in the order of the ring.
+ */
+export interface KeyPage {
+    keys: PagedKey[];
+    /**
+     * Pass it for the next page. Null on the last.
+     */
+    cursor: string | null;
 }
 
 /**
@@ -1079,6 +1109,10 @@ export interface LogEvent {
  * An acknowledged write that no longer exists.
  */
 export interface LostWrite {
+    /**
+     * The id of its version.
+     */
+    id: string;
     key: string;
     /**
      * Null for a delete.
@@ -1107,9 +1141,25 @@ export interface MemberStatus {
 }
 
 /**
+ * What the members have done for a recovery. They are given by their indices.
+ */
+export interface MemberWork {
+    /**
+     * The hints that were delivered since the previous check, of those that a check had seen.
+     */
+    delivered: HintGroup[];
+    /**
+     * The records that each has received as a range's new replica, since the latest action.
+     */
+    transferred: number[];
+}
+
+/**
  * Whether a node belongs to its ring.
  */
 export type Membership = "joining" | "member" | "leaving" | "removed";
+
+export type MessageRole = "write" | "read" | "forward" | "hint" | "handoff" | "read_repair" | "acknowledgement" | "refusal" | "response" | "other";
 
 export type MessageState = "flying" | "held" | "lost";
 
@@ -1161,8 +1211,6 @@ export interface Move {
 
 export type NewsKind = "join" | "leave" | "failure" | "recovery";
 
-export type NoResult = "silence" | "too-large";
-
 export interface NodeCheck {
     name: string;
     membership: Membership;
@@ -1193,6 +1241,12 @@ export interface NodeCheck {
      */
     is_incompatible: boolean;
     journal_damage: JournalDamage | null;
+}
+
+export interface NodeCopy {
+    node: number;
+    hint_for: number | null;
+    versions: Version[];
 }
 
 export interface NodeMoves {
@@ -1258,8 +1312,18 @@ export interface NodeReport {
      * Null if the observer has this view already.
      */
     view: ReportedView | null;
-    key: KeyReport | null;
-    events: TraceEvent[];
+    /**
+     * The keys that the observer has named, in its order.
+     */
+    named: KeyReport[];
+    /**
+     * The events and those keys, encoded for `RingObserver`.
+     */
+    observation: string;
+    /**
+     * When each event happened.
+     */
+    events_ms: number[];
     /**
      * The id from which to request events next time.
      */
@@ -1356,17 +1420,26 @@ export interface OpView {
     outcome: Outcome;
     error?: string;
     /**
-     * Present if the client has got no result from its node.
+     * Only on real rings: whether the response exceeds a packet.
      */
-    no_result?: NoResult;
+    is_too_large?: boolean;
     /**
      * Whether a failed operation certainly had no effect.
      */
     definite?: boolean;
+    /**
+     * Set if it has failed without a word from `via`, which was down or did not respond in time.
+     */
+    is_unanswered?: boolean;
     need: number;
     got: number;
     answers: Answer[];
     versions: Version[];
+    /**
+     * The ids of the versions that a write has made, acknowledged or not: one for each of its
+     * coordinators. Absent for a get, and if real nodes have not reported it.
+     */
+    made?: string[];
     /**
      * The read missed a write that was acknowledged before it began.
      */
@@ -1504,6 +1577,11 @@ export interface PageWrite {
     clock: string | null;
 }
 
+export interface PagedKey {
+    key: Value;
+    copies: ReportedCopy[];
+}
+
 /**
  * A point in one of the paper's figures.
  */
@@ -1604,6 +1682,10 @@ export interface RawVersion {
     metadata: Entries<string>;
     deleted: boolean;
     clock: Entries<number>;
+    /**
+     * As in [`Version::id`].
+     */
+    id: string;
 }
 
 /**
@@ -1612,6 +1694,10 @@ export interface RawVersion {
 export interface Rebalancing {
     moved: number;
     waiting: number;
+    /**
+     * The replicas that earlier rebalancings of the same incident have moved.
+     */
+    moved_earlier: number;
     /**
      * The replicas of all keys, including those that stay.
      */
@@ -1630,6 +1716,28 @@ export interface Receipt {
      * The latest timestamp in the write's vector clock, in milliseconds since 1970.
      */
     timestamp_ms: number;
+}
+
+/**
+ * A put that all its nodes have recorded.
+ */
+export interface RecordedWrite {
+    route: Route;
+    key: string;
+    value: string;
+    via: number;
+    need: number;
+    latency_ms: number;
+    /**
+     * Whether the page has sent it without a client's name.
+     */
+    is_shoppers: boolean;
+    steps: RequestStep[];
+    /**
+     * The nodes that have stored it, and whether one of them had a hint for the key before.
+     */
+    stored: number[];
+    has_met_hint: boolean;
 }
 
 /**
@@ -1659,20 +1767,6 @@ export interface RecoveryTrace {
     ended_ms: number | null;
 }
 
-/**
- * What the members have done for a recovery. They are given by their indices.
- */
-export interface RecoveryWork {
-    /**
-     * The hints that were delivered since the previous check, of those that a check had seen.
-     */
-    delivered: HintGroup[];
-    /**
-     * The records that each has received as a range's new replica, since the latest action.
-     */
-    transferred: number[];
-}
-
 export type RecoveryWork = "handoff" | "repair" | "transfer";
 
 /**
@@ -1700,6 +1794,22 @@ export interface RefusedKey {
 export interface RemovalResult {
     node: number;
     refusal: string | null;
+}
+
+/**
+ * A replica has received a version by read repair, anti-entropy or a transfer.
+ */
+export interface Repair {
+    at_ms: number;
+    reason: ChangeReason;
+    node: number;
+    source: number | null;
+    was_empty: boolean;
+    /**
+     * Whether it had lost its copy with its disk.
+     */
+    is_refill: boolean;
+    exchange: string | null;
 }
 
 /**
@@ -1783,10 +1893,33 @@ export interface ReportedView {
 }
 
 /**
+ * What the nodes have reported of a request's effect.
+ */
+export interface RequestFate {
+    /**
+     * The ids of the versions that a write has made. Null if that has not been reported.
+     */
+    made: string[] | null;
+    /**
+     * Whether a read lacks a write that was acknowledged before it began.
+     */
+    is_stale: boolean;
+}
+
+/**
  * The outcome of a finished request. A write is *due* if it was acknowledged before the read
  * began.
  */
 export type RequestOutcome = "current" | "siblings" | "stale" | "missing" | "failed";
+
+/**
+ * A coordinator calls a node, or counts its acknowledgement.
+ */
+export interface RequestStep {
+    is_acknowledgement: boolean;
+    node: number;
+    fallback_for: number | null;
+}
 
 /**
  * The keys that have regained all their replicas in a recovery, by what supplied the last.
@@ -2079,6 +2212,21 @@ export interface RingStatus {
      * Why the node cannot serve every read and write.
      */
     problem: string | null;
+}
+
+/**
+ * The path of a finished request, as in [`SampledRequest`](super::outcomes::SampledRequest).
+ */
+export interface Route {
+    op: number;
+    tag: number | null;
+    began_ms: number;
+    is_read: boolean;
+    is_failed: boolean;
+    node: number;
+    replicas: number[];
+    fallbacks: number[];
+    unreached: number[];
 }
 
 /**
@@ -2459,6 +2607,28 @@ export interface StatusDetails {
     zone_error: string | null;
 }
 
+/**
+ * An event of a node, for the page's animation.
+ */
+export interface Step {
+    /**
+     * Orders the events of one node.
+     */
+    id: number;
+    node: number;
+    /**
+     * By the page's clock.
+     */
+    at: number;
+    /**
+     * The same on all nodes for the events of one request, handoff or repair.
+     */
+    exchange: string | null;
+    detail: StepDetail;
+}
+
+export type StepDetail = { type: "request"; op: OpKind; key: Value; value: Value | null; client: string | null; tag: number | null } | { type: "quorum"; need: number } | { type: "acknowledgement"; node: number; stands_in_for: number | null } | { type: "timeout"; node: number } | { type: "response"; outcome: Outcome; latency_ms: number; error: string | null; versions: Version[] } | { type: "send"; message: TracedMessage } | { type: "receive"; message: TracedMessage } | { type: "change"; key: Value; hint_for: number | null; reason: ChangeReason } | { type: "news"; kind: NewsKind; about: number; by: LearnedBy };
+
 export interface StoredHint {
     for: string;
     key: Value;
@@ -2516,18 +2686,6 @@ export interface Throttle {
     late: number;
 }
 
-export type TraceDetail = { type: "request"; number: number; op: OpKind; key: Value; value: Value | null } | { type: "quorum"; need: number } | { type: "acknowledgement"; node: number; stands_in_for: number | null } | { type: "response"; outcome: Outcome; latency_ms: number; error: string | null; found: ReportedCopy | null } | { type: "send"; message: TracedMessage } | { type: "receive"; message: TracedMessage } | { type: "change"; key: Value; before: ReportedCopy[]; after: ReportedCopy[] } | { type: "notice"; kind: EventKind; about: number | null; source: TracedMessage | null; by?: LearnedBy };
-
-export interface TraceEvent {
-    id: number;
-    at_ms: number;
-    /**
-     * The same on all nodes for the events of one request, handoff or repair.
-     */
-    exchange: string | null;
-    detail: TraceDetail;
-}
-
 /**
  * A message that asks a node to read, store or coordinate.
  */
@@ -2545,6 +2703,10 @@ export interface TracedCall {
      * When a response without a version arrived. It may be counted later, or never.
      */
     empty_ms: number | null;
+    /**
+     * When the caller gave up waiting for a response.
+     */
+    timed_out_ms?: number;
     is_refused: boolean;
     /**
      * The node's response to a read.
@@ -2565,6 +2727,10 @@ export interface TracedChange {
      * The other node that took part, if there was one.
      */
     peer: number | null;
+    /**
+     * That node or, if it has only passed on a read's response, the replica that had the version.
+     */
+    source: number | null;
 }
 
 export interface TracedMessage {
@@ -2573,9 +2739,10 @@ export interface TracedMessage {
      */
     peer: number;
     /**
-     * The same numbers as in an animation frame.
+     * What an animation frame draws it as.
      */
     kind: number;
+    role: MessageRole;
     key: Value | null;
     hint_for: number | null;
 }
@@ -2630,7 +2797,11 @@ export interface TracedRequest {
      */
     error: string;
     /**
-     * Whether the client gave up, because the node `via` did not respond.
+     * Whether it has failed and certainly had no effect.
+     */
+    is_refused: boolean;
+    /**
+     * As in [`OpView::is_unanswered`](super::OpView::is_unanswered).
      */
     is_unanswered: boolean;
     /**
@@ -2664,6 +2835,10 @@ export interface TracedSuspicion {
 }
 
 export interface TracedVersion {
+    /**
+     * As in [`Version::id`](super::Version::id).
+     */
+    id: string;
     /**
      * The beginning of its value. Null for a tombstone.
      */
@@ -2777,6 +2952,10 @@ export interface Version {
      */
     clock: Entries<number>;
     metadata?: Entries<string>;
+    /**
+     * Identifies the version on every node, as 16 hex digits. No merge changes it.
+     */
+    id: string;
 }
 
 export interface Violation {

@@ -52,7 +52,7 @@ pub(super) use gossip_tap::GossipTap;
 use history::History;
 pub(crate) use history::Series;
 use requests::Requests;
-pub(super) use tap::{Handled, Tap};
+pub(super) use tap::Tap;
 
 /// The interval between two checks.
 const TICK: Span = Span::from_ms(100);
@@ -78,6 +78,8 @@ pub(super) struct Monitor {
     news: news::NewsTable,
     /// The view before the latest joins and removals whose transfers overlap.
     before_rebalancing: Option<Rc<View>>,
+    /// What the incident's earlier rebalancings have moved. Absent before its first join or removal.
+    moved_earlier: Option<u32>,
     /// Present only in a replay.
     pub tap: Option<Tap>,
 }
@@ -121,6 +123,7 @@ impl Monitor {
             load: load::LoadMeter::default(),
             news: news::NewsTable::default(),
             before_rebalancing: None,
+            moved_earlier: None,
             tap: None,
         }
     }
@@ -131,7 +134,7 @@ impl Monitor {
         let mechanism = Mechanism::of(input);
         out.is_watched = self.tap.is_some();
         if let Some(tap) = &mut self.tap {
-            tap.on_input(node, input, mechanism);
+            tap.on_input(node, input);
         }
         self.news.tracker(node).on_input(input);
         mechanism
@@ -181,9 +184,6 @@ impl Monitor {
     /// Call it when a node issues a write, and again when the write becomes durable.
     #[inline(never)]
     pub(super) fn on_write(&mut self, write: &Write, by: Option<(NodeId, Mechanism)>) {
-        if let (Some(tap), Some(_)) = (&mut self.tap, by) {
-            tap.on_write(write);
-        }
         match (write, by) {
             (Write::Record { key, .. }, Some((node, mechanism))) => {
                 self.census.on_write(node, key, mechanism);
@@ -220,6 +220,7 @@ impl Monitor {
         if is_cause && self.recovery.on_cause(begins_incident) {
             self.requests.on_incident(world.now, self.anomalies(world.counters()));
             self.partial.latest = None;
+            self.moved_earlier = None;
         }
     }
 
@@ -311,13 +312,12 @@ impl World {
         if is_traffic {
             monitor.load.on_traffic();
         }
-        let truth = &self.seen.truth;
-        if matches!(command, Command::Join(_) | Command::Leave(_)) && !truth.ring().is_moving() {
-            monitor.before_rebalancing = Some(truth.clone());
-        }
         monitor.requests.restart_trend(self.now);
         if is_traffic || actions::disturbs(&self.setup, command) {
             monitor.follow_incidents(self);
+        }
+        if matches!(command, Command::Join(_) | Command::Leave(_)) {
+            monitor.on_membership_change(self);
         }
         self.seen.monitor = Some(monitor);
     }

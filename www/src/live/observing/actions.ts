@@ -4,9 +4,6 @@ import type { RingObserver } from '../../../pkg/dynamo_peer.js';
 import type { FaultChange } from '../../engine/types';
 import { type Member, partitionOf } from './members';
 
-export const isErased = ({ observed }: Member): boolean =>
-  observed?.report?.killed?.isDiskLost ?? false;
-
 /** `next_member` in `src/wasm/peer/ring_observer/faults.rs` reads it. */
 function rowOf(member: Member, isPolled: boolean): number[] {
   const { id, state, absence, isLocal, observed } = member;
@@ -15,7 +12,8 @@ function rowOf(member: Member, isPolled: boolean): number[] {
   const reach = [state === 'up', state === 'killed', isPolled, observed?.isSilent];
   const host = [Boolean(absence), isLocal, runtime === 'process'];
   const disk = [killed?.isErasing, killed?.isDiskLost, is_refilling];
-  return [id, incarnation, ...reach, ...host, ...disk, suspects.length, ...suspects].map(Number);
+  const head = [id, incarnation, observed?.reportedAt, ...reach, ...host, ...disk];
+  return [...head.map(Number), suspects.length, ...suspects];
 }
 
 /** Returns null if nothing is new. Without a server, all members run in this browser. */
