@@ -43,15 +43,15 @@ api! {
         pub outcome: Outcome,
         #[serde(skip_serializing_if = "Option::is_none")]
         pub error: Option<String>,
-        /// Only on real rings: whether the response exceeds a packet.
-        #[serde(skip_serializing_if = "Option::is_none")]
-        pub is_too_large: Option<bool>,
         /// Whether a failed operation certainly had no effect.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub definite: Option<bool>,
         /// Set if it has failed without a word from `via`, which was down or did not respond in time.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub is_unanswered: Option<bool>,
+        /// Set if a real node's response has exceeded a packet.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub is_too_large: Option<bool>,
         pub need: u32,
         pub got: usize,
         pub answers: Vec<Answer>,

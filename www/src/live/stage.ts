@@ -2,7 +2,7 @@
 
 import type { Reports } from '../engine/peer/reports';
 import type { Snapshot } from '../engine/protocol';
-import type { KeyCopies, KeyReport, Ring, Version } from '../engine/types';
+import type { KeyCopies, KeyReport, Ring, RunAction, Version } from '../engine/types';
 import type { RingClass } from '../state/classroom';
 import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import type { RunStore } from '../state/run-store';
@@ -31,6 +31,7 @@ interface StagedRing extends ObservedRing {
   readonly shoppers: Shoppers;
   readonly room: RingClass | null;
   readonly zones: ZoneOrder;
+  readonly actions: readonly RunAction[];
   readonly key: string;
   readonly isShop: boolean;
   readonly isNarrated: boolean;
@@ -149,7 +150,7 @@ export class Stage {
       copies: step?.copies ?? this.#copies(reports, showsReplay && !holding),
       fateOf: (exchange) => reports.observer.fateOfExchange(exchange),
       names: reports.names,
-      actions: this.live.situation?.actions ?? [],
+      actions: this.live.actions,
       replay: showsReplay ? replay : NO_REPLAY,
       tints: this.#tints.of(members.map(({ name }) => name)),
       zones: this.live.zones.names,

@@ -129,7 +129,7 @@ class WriteStory {
     this.#add(result + rest, holders, this.#sent);
     const { ring, observer, placement, hasHandoff } = this.setting;
     if (route.is_failed || ring.quorum !== 'sloppy') return;
-    const answers = placement.replicas.map((to) => observer.reaches(this.#coordinator, to));
+    const answers = placement.replicas.map((it) => observer.reaches(this.#coordinator, it));
     const verdict = strictVerdict({
       w: this.#need,
       acknowledged: route.replicas.length,
