@@ -460,6 +460,9 @@ mod tests {
             outcome: Outcome::Ok,
             versions: values.iter().map(version).collect(),
             is_stale: false,
+            is_unanswered: false,
+            dots: Default::default(),
+            metadata: Default::default(),
             context: None,
             acknowledged: Vec::new(),
         }
