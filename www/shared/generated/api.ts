@@ -1524,10 +1524,6 @@ export interface OpView {
     outcome: Outcome;
     error?: string;
     /**
-     * Only on real rings: whether the response exceeds a packet.
-     */
-    is_too_large?: boolean;
-    /**
      * Whether a failed operation certainly had no effect.
      */
     definite?: boolean;
@@ -1535,6 +1531,10 @@ export interface OpView {
      * Set if it has failed without a word from `via`, which was down or did not respond in time.
      */
     is_unanswered?: boolean;
+    /**
+     * Set if a real node's response has exceeded a packet.
+     */
+    is_too_large?: boolean;
     need: number;
     got: number;
     answers: Answer[];
