@@ -17,6 +17,7 @@ pub struct Member {
     pub state: State,
     /// Changes whenever the node starts. Absent without a report.
     pub incarnation: Option<f64>,
+    pub reported_ms: f64,
     pub suspects: Vec<u32>,
     pub is_polled: bool,
     /// Whether a poll has timed out since its last report.

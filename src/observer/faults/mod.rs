@@ -30,7 +30,6 @@ pub struct Faults {
     pub recovery_ms: f64,
     /// When a member's state, the membership or the network last changed, after the ring's start.
     changed_ms: f64,
-    reported_ms: f64,
 }
 
 impl Faults {
@@ -56,7 +55,6 @@ impl Faults {
             self.history.incidents = incidents::of(&self.history.actions);
             self.drop_old_actions();
         }
-        self.reported_ms = now;
         change
     }
 
@@ -75,7 +73,9 @@ impl Faults {
         let left = before.names(|it| members.get(it.id).is_none()).last();
         let has_departure = left.is_some();
         if has_departure || members.all.len() != before.all.len() {
-            history.former_members_ms = self.reported_ms;
+            let running = before.all.iter().filter(|it| it.is_up());
+            let oldest = running.map(|it| it.reported_ms).reduce(f64::min);
+            history.former_members_ms = oldest.unwrap_or(history.former_members_ms);
         }
         history.departure =
             left.map(|node| Departure { node, at: now }).or(history.departure.take());

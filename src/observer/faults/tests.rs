@@ -35,7 +35,9 @@ fn members(states: &str) -> Members {
 fn after(course: &str) -> Faults {
     let mut faults = Faults::default();
     for (second, states) in (1..).zip(course.split(' ')) {
-        faults.on_members(members(states), true, f64::from(1_000 * second));
+        let (mut ring, now) = (members(states), f64::from(1_000 * second));
+        ring.all.iter_mut().for_each(|member| member.reported_ms = now);
+        faults.on_members(ring, true, now);
     }
     faults
 }

@@ -364,7 +364,7 @@ export interface FaultHistory {
      */
     fault_ms: number;
     /**
-     * When the members were last seen as they were before the latest join or removal.
+     * Until when the reports show that no node knew of the latest join or removal.
      */
     former_members_ms: number;
     /**

@@ -102,10 +102,11 @@ impl State {
     }
 }
 
-/// Reads a member's row: its id, its incarnation or NaN, 1 or 0 for each flag in the order below,
-/// and the number of its suspects, followed by their ids.
+/// Reads a member's row: its id, its incarnation or NaN, the time of its report, 1 or 0 for each
+/// flag in the order below, and the number of its suspects, followed by their ids.
 fn next_member(name: &str, rows: &mut &[f64]) -> Option<Member> {
-    let (&[id, incarnation, ref flags @ .., count], rest) = rows.split_first_chunk::<13>()?;
+    let (&[id, incarnation, reported_ms, ref flags @ .., count], rest) =
+        rows.split_first_chunk::<14>()?;
     let suspects;
     (suspects, *rows) = rest.split_at_checked(count as usize)?;
     let mut flags = flags.iter();
@@ -114,6 +115,7 @@ fn next_member(name: &str, rows: &mut &[f64]) -> Option<Member> {
         id: id as u32,
         name: name.into(),
         incarnation: Some(incarnation).filter(|it| !it.is_nan()),
+        reported_ms,
         suspects: suspects.iter().map(|&id| id as u32).collect(),
         state: match (flag(), flag()) {
             (true, _) => members::State::Up,

@@ -6,7 +6,6 @@ import type { Reports } from '../../engine/peer/reports';
 import type { FaultChange, FaultHistory, PageWrite } from '../../engine/types';
 import { CART } from '../../state/content/scenarios';
 import { type Situation, withOwnLosses } from '../../state/shop/situation';
-import { isErased } from './actions';
 import { isCartKey } from './carts';
 import type { Member } from './members';
 import { RecoveryRecording } from './recovery-recording';
@@ -86,7 +85,7 @@ export class LiveHealth {
       actions: faults().actions,
       incident: incidentSince(faults().incidents, report.outcomes.from_ms),
       hasHandoff: checked.has_handoff,
-      erased: names(isErased),
+      erased: names(({ observed }) => observed?.report?.killed?.isDiskLost === true),
       running: members.flatMap(({ state }, node) => (state === 'up' ? node : [])),
       sides: checked.sides,
       impairments: [],
