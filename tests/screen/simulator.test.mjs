@@ -105,10 +105,12 @@ function randomCommand(rng, { state, ops }, number) {
 function* lossOfCart(rng, run) {
   yield { ms: 2_500 };
   const holders = run.snap.key.holders.map(({ node }) => run.nodeName(node));
+  // The engine dates a loss by its next check, so a quick write seems to precede the loss.
+  const pauses = rng.pick([[0], [0, 60, 2_500]]);
   for (const node of rng.shuffled(holders))
-    yield { command: { crash: { node, disk: 'lose' } }, ms: rng.pick([0, 0, 60, 2_500]) };
+    yield { command: { crash: { node, disk: 'lose' } }, ms: rng.pick(pauses) };
   for (const node of holders.filter(() => rng.below(3) === 0))
-    yield { command: { restart: { node } }, ms: rng.pick([0, 2_500]) };
+    yield { command: { restart: { node } }, ms: rng.pick(pauses) };
   const [{ id, value }] = run.snap.ops;
   const running = Object.entries(run.snap.state.nodes).filter(([, { state }]) => state === 'up');
   // The new value repeats the lost one, begins with it, or differs.
