@@ -93,9 +93,13 @@ test('the account of a visitor’s key calls all of the visitor’s requests the
     await one.run('put', () => form.send('put', CART, 'tea'));
     await world.scheduler.pass(3_000);
     const call = ring.reports.call.bind(ring.reports);
-    ring.reports.call = (node, type, args, ...rest) =>
-      args.op === 'put' ? Promise.reject(new NoResponse('lost')) : call(node, type, args, ...rest);
-    await one.run('a put that is lost', () => form.send('put', CART, 'jam'));
+    ring.reports.call = async (node, type, args, ...rest) => {
+      const response = await call(node, type, args, ...rest);
+      if (args.op === 'put') throw new NoResponse('the response was lost');
+      return response;
+    };
+    await one.run('a put that times out', () => form.send('put', CART, 'jam'));
+    await world.scheduler.pass(5_000);
     await one.run('get', () => form.send('get', CART, ''));
     await world.scheduler.pass(5_000);
     const account = plainText(ownKeyAccount(CART, liveKeyRing(ring, commands).facts()));
