@@ -147,7 +147,7 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
       shown.tag === ring.client.tagOf(last) &&
       (replay.isBusyWith(shown.exchange) || holding?.op === last),
     disturbance: disturbanceOf(ring),
-    actions: [...(ring.situation?.actions ?? [])],
+    actions: [...ring.actions],
     repaired: repairedOf(ring),
     hasCutHandoff: hasCutHandoff(ring),
     downDuringHold: holding ? [...holding.downNodes] : undefined,
