@@ -463,9 +463,6 @@ mod tests {
             outcome: Outcome::Ok,
             versions: values.iter().map(version).collect(),
             is_stale: false,
-            is_unanswered: false,
-            dots: Default::default(),
-            metadata: Default::default(),
             context: None,
             acknowledged: Vec::new(),
         }
