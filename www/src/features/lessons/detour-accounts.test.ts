@@ -110,6 +110,7 @@ test('a fault of the lesson’s own is named as such', async () => {
 
 test('in a picture of gossip, the account is about the news, and the picture stays', async () => {
   const { act, run, ui } = await playing(1, 9);
+  ui.select({ tab: 'node', node: run.nodeIndex('A') });
   expect(await act(kill('A'))).toMatch(/^A is down\. Every running node knows that G has joined\./);
   expect(run.nodeName(ui.selection.node)).toBe('G');
 });
