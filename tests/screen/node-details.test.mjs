@@ -1,6 +1,7 @@
 // What the page shows of one real node, against that node's journal.
 
 import { beforeAll, expect, test } from 'vitest';
+import { NodeDetails } from '../../www/src/features/live/node-details';
 import { summaryOf } from '../../www/src/live/observing/node-summary';
 import { loadModule } from '../stack/world.mjs';
 import { fromJournal } from './shop.mjs';
@@ -48,3 +49,23 @@ test.each(HOSTS)('the details of a %s agree with its store', (hosts, place, tran
     expect(summaryOf(ring.member(first), 'other', ring.reports).copies).toBeUndefined();
   }),
 );
+
+test('the details explain the new name of a restarted node', () =>
+  withVisit({ seed: 0, hosts: 'worker', settings: settingsOf(0) }, async (one) => {
+    const { ring, commands, world } = one;
+    const [via] = one.truth().replicas;
+    const put = () => commands.request({ kind: 'put', key: CART, value: 'tea', via }).done;
+    for (const act of [
+      put,
+      () => commands.fault(via, 'kill'),
+      () => commands.fault(via, 'restart'),
+      put,
+    ]) {
+      await one.run('a step', act);
+      await world.scheduler.pass(3_000);
+    }
+    const details = new NodeDetails(ring);
+    details.open(via);
+    expect(JSON.stringify(details.template())).toContain(`${via}~2 is node ${via} after a restart`);
+    details.stop();
+  }));

@@ -5,6 +5,7 @@ import { ref } from 'lit/directives/ref.js';
 import { type NodeSummary, type StoredCopy, summaryOf } from '../../live/observing/node-summary';
 import type { LiveRing } from '../../live/ring';
 import { count, shortened } from '../../state/text';
+import { actorLine } from '../../ui/actor-note';
 import { valued } from '../../ui/cards';
 import { markIcon } from '../../ui/marks';
 import { nodeTag } from '../../ui/node-tag';
@@ -25,7 +26,8 @@ function keySection(key: string, { copies }: Running): TemplateResult {
   if (!key) return html`<p>Select a key on the ring to see its versions here.</p>`;
   const empty = html`<p>${copies ? 'It stores no version of this key.' : 'Asking the node…'}</p>`;
   return html`<section><h3>Versions of ${shortened(key)}, with their vector clocks</h3>
-    ${copies?.length ? copies.map(copyRow) : empty}</section>`;
+    ${copies?.length ? copies.map(copyRow) : empty}
+    ${actorLine(copies?.flatMap(({ versions }) => versions) ?? [])}</section>`;
 }
 
 function runningRows({ links, suspects, keys, deletedKeys, hints }: Running): TemplateResult {
