@@ -267,6 +267,8 @@ api! {
         /// Whether the page has sent it without a client's name.
         pub is_shoppers: bool,
         pub steps: Vec<RequestStep>,
+        /// The nodes whose acknowledgements have counted toward W.
+        pub quorum: Vec<u32>,
         /// The nodes that have stored it, and whether one of them had a hint for the key before.
         pub stored: Vec<u32>,
         pub has_met_hint: bool,
@@ -277,6 +279,8 @@ api! {
         pub is_acknowledgement: bool,
         pub node: u32,
         pub fallback_for: Option<u32>,
+        /// Whether the node is called in place of one that has timed out or refused.
+        pub is_replacement: bool,
     }
 
     /// An event of a node, for the page's animation.

@@ -14,11 +14,12 @@ pub struct Request {
     pub dots: Vec<(NodeId, Dot)>,
     /// The coordinators' calls and acknowledgements, in their order.
     pub steps: Vec<RequestStep>,
+    replacements: Vec<NodeId>,
 }
 
 impl Request {
     pub fn new(traced: TracedRequest) -> Request {
-        Request { traced, dots: Vec::new(), steps: Vec::new() }
+        Request { traced, dots: Vec::new(), steps: Vec::new(), replacements: Vec::new() }
     }
 
     /// Returns the request with every version that it has made, acknowledged or not.
@@ -27,6 +28,13 @@ impl Request {
         let mut traced = self.traced.clone();
         traced.versions.extend(made.filter(|it| !self.traced.versions.contains(it)));
         traced
+    }
+
+    /// Returns the nodes whose acknowledgements have counted toward R or W, in their order.
+    pub fn quorum(&self, is_sloppy: bool) -> Vec<u32> {
+        let acknowledgements = self.steps.iter().filter(|step| step.is_acknowledgement);
+        let counted = acknowledgements.filter(|step| is_sloppy || step.fallback_for.is_none());
+        counted.take(self.traced.need as usize).map(|step| step.node).collect()
     }
 
     /// `own` returns what the node stores of the key.
@@ -77,8 +85,11 @@ impl Request {
                     call.timed_out_ms = Some(at_ms);
                 }
             }
-            Event::Replaced { by, .. } if *is_read && by == node => {
-                call(calls, (node, node), at_ms).empty_ms = own().is_empty().then_some(at_ms);
+            Event::Replaced { by, .. } => {
+                self.replacements.push(by);
+                if *is_read && by == node {
+                    call(calls, (node, node), at_ms).empty_ms = own().is_empty().then_some(at_ms);
+                }
             }
             _ => {}
         }
@@ -121,7 +132,8 @@ impl Request {
     }
 
     fn push_step(&mut self, is_acknowledgement: bool, node: NodeId, fallback_for: Option<u32>) {
-        self.steps.push(RequestStep { is_acknowledgement, node: node.0, fallback_for });
+        let (is_replacement, node) = (self.replacements.contains(&node), node.0);
+        self.steps.push(RequestStep { is_acknowledgement, node, fallback_for, is_replacement });
     }
 }
 

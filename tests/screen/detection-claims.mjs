@@ -92,12 +92,12 @@ const RULES = [
     (witness, holder, owner) => witness.suspicion(holder, owner) && witness.hasHint(holder, owner),
   ],
   [
-    /^(\w+)( can deliver its hint, because|’s hint(?: for \w+)? left after) (\w+) answered \1’s probe\.$/,
+    /^(\w+)( can deliver its hint(?: for \w+)?, because|’s hint(?: for \w+)? left after) (\w+) answered \1’s probe\.$/,
     (witness, holder, verb, owner) =>
       wasTold(witness, holder, owner, 'probe', owner) && isOnWay(witness, holder, owner, verb),
   ],
   [
-    /^(\w+)( can deliver its hint, because|’s hint(?: for \w+)? left after) (?:a )?(gossip|greeting) from (\w+) told \1 that (\w+) was back\.$/,
+    /^(\w+)( can deliver its hint(?: for \w+)?, because|’s hint(?: for \w+)? left after) (?:a )?(gossip|greeting) from (\w+) told \1 that (\w+) was back\.$/,
     (witness, holder, verb, word, from, owner) =>
       wasTold(witness, holder, owner, word, from) && isOnWay(witness, holder, owner, verb),
   ],

@@ -172,13 +172,10 @@ impl ReportObserver {
         let followed = self.followed.iter().filter(|followed| followed.key == *key);
         for found @ (_, _, request) in followed.filter_map(|followed| self.found(followed)) {
             let traced = trace.requests.iter_mut().find(|it| it.op == request.traced.op)?;
-            let counted = request.steps.iter().filter(|step| {
-                step.is_acknowledgement && (self.is_sloppy || step.fallback_for.is_none())
-            });
             traced.lacks = self.lacks(found);
             traced.outcome = self.outcome(found);
             if traced.outcome.is_some_and(|outcome| outcome != RequestOutcome::Failed) {
-                traced.quorum = counted.take(traced.need as usize).map(|it| it.node).collect();
+                traced.quorum = request.quorum(self.is_sloppy);
             }
         }
         trace.changes.sort_by(|one, other| one.at_ms.total_cmp(&other.at_ms));
@@ -196,8 +193,7 @@ impl ReportObserver {
         let is_due = |&(write, _, Request { traced, .. }): &Found<'_>| {
             let answered_ms = || self.sent(write.tag).and_then(|sent| sent.answered_ms);
             let is_earlier = |ms: f64| ms <= began_ms;
-            let is_write = !traced.is_read && write.context.is_some();
-            is_write
+            !traced.is_read
                 && (traced.finished_ms.is_some_and(is_earlier)
                     || answered_ms().is_some_and(is_earlier))
         };
@@ -287,7 +283,7 @@ impl ReportObserver {
         &self,
         found @ (followed, observer, request): Found<'_>,
     ) -> Option<RecordedWrite> {
-        let Request { traced, dots, steps } = request;
+        let Request { traced, dots, steps, .. } = request;
         let route = route(found);
         let changes = changes_of(followed, observer);
         let stored: Vec<u32> = changes.iter().map(|(_, node)| node.0).collect();
@@ -306,6 +302,7 @@ impl ReportObserver {
             is_shoppers: !followed.has_client && self.sent(followed.tag).is_some(),
             has_met_hint: earlier.any(|held| held.hint_for.is_some()),
             steps: steps.clone(),
+            quorum: request.quorum(self.is_sloppy),
             stored,
             route,
         })

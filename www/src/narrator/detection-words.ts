@@ -64,9 +64,10 @@ function newsOf({ holder, owner, means, from }: Extract<HintReason, { is: 'told'
 export function dueHint(reason: HintReason): string {
   const holder = markNode(reason.holder);
   const owner = markNode(reason.owner);
+  const hint = reason.hasOthers ? `its hint for ${owner}` : 'its hint';
   if (reason.is === 'suspected') return `${holder} still suspects ${owner}, so its hint waits.`;
   return reason.is === 'told'
-    ? `${holder} can deliver its hint, because ${newsOf(reason)}.`
+    ? `${holder} can deliver ${hint}, because ${newsOf(reason)}.`
     : `${holder} does not suspect ${owner}, so it sends its hint on a timer that fires every second.`;
 }
 

@@ -152,7 +152,15 @@ function reasonOf(hint: Hint, detection: Detection): HintReason | undefined {
 }
 
 const reasonsOf = (hints: readonly Hint[], detection: Detection): HintReason[] =>
-  hints.flatMap((hint) => reasonOf(hint, detection) ?? []).slice(0, REASONS_MAX);
+  hints
+    .flatMap((hint) => reasonOf(hint, detection) ?? [])
+    .slice(0, REASONS_MAX)
+    .map((reason) => withOthers(reason, hints));
+
+const withOthers = (reason: HintReason, hints: readonly Hint[]): HintReason => ({
+  ...reason,
+  hasOthers: hints.filter(({ holder }) => holder === reason.holder).length > 1,
+});
 
 /** Each owner gets a reason before any gets a second. */
 function pastReasonsOf(detection: Detection): HintReason[] {
@@ -163,10 +171,9 @@ function pastReasonsOf(detection: Detection): HintReason[] {
     .flatMap((hint) => reasonOf(hint, detection) ?? [])
     .filter(({ is }) => is !== 'suspected');
   const firsts = reasons.filter((one) => one === reasons.find(({ owner }) => owner === one.owner));
-  return [...new Set([...firsts, ...reasons])].slice(0, REASONS_MAX).map((reason) => ({
-    ...reason,
-    hasOthers: delivered.filter(({ holder }) => holder === reason.holder).length > 1,
-  }));
+  return [...new Set([...firsts, ...reasons])]
+    .slice(0, REASONS_MAX)
+    .map((reason) => withOthers(reason, delivered));
 }
 
 /** Tells of a node that is back, while the news of that spreads. */

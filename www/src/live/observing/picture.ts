@@ -216,7 +216,7 @@ export class Picture {
   }
 
   #op(request: ShownRequest): OpView {
-    const { exchange, client, op, key, value, need, outcome, shownAt } = request;
+    const { exchange, client, op, key, value, need, outcome, shownAt, coordinator } = request;
     const { mask, hasShoppers, fateOf } = this.#sources;
     const { made, is_stale } = fateOf(exchange);
     const latency_ms = request.isHeld ? undefined : request.latencyMs;
@@ -235,7 +235,7 @@ export class Picture {
       answers,
       client: client === undefined ? unnamed : mask(client),
       via: this.#name(request.via),
-      coordinator: need > 0 ? this.#name(request.via) : undefined,
+      coordinator: coordinator === undefined ? undefined : this.#name(coordinator),
       value: value === null ? undefined : typeof value === 'string' ? mask(value) : '(binary)',
       // It ends when it was shown, which is later than the activities that were shown before it.
       started_ms: shownAt - (latency_ms ?? 0),

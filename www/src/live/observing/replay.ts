@@ -36,6 +36,7 @@ export interface ShownRequest {
   key: string;
   value: Value | null;
   via: number;
+  coordinator?: number;
   need: number;
   acknowledgements: { node: number; standsInFor: number | null }[];
   outcome: Outcome;
@@ -479,7 +480,7 @@ export class Replay {
     const request = this.requests.find((one) => one.exchange === exchange.id);
     if (!request) return;
     request.shownAt = Math.max(request.shownAt, shownAt);
-    if (detail.type === 'quorum') request.need = detail.need;
+    if (detail.type === 'quorum') Object.assign(request, { need: detail.need, coordinator: node });
     else if (detail.type === 'acknowledgement') {
       const acknowledgement = { node: detail.node, standsInFor: detail.stands_in_for };
       request.acknowledgements = [...request.acknowledgements, acknowledgement];

@@ -36,7 +36,6 @@ class WriteStory {
   readonly #reached: number[] = [];
   /** The nodes whose acknowledgements have counted toward W. */
   readonly #counted: number[] = [];
-  readonly #asked: number[] = [];
   /** The arrows of the messages that have carried the write so far. */
   readonly #sent: Spotlight['edges'] = [];
 
@@ -47,9 +46,9 @@ class WriteStory {
     this.#coordinator = write.route.node;
     this.#need = write.need;
     this.#begin();
-    for (const { is_acknowledgement, node, fallback_for } of write.steps) {
+    for (const { is_acknowledgement, node, fallback_for, is_replacement } of write.steps) {
       if (is_acknowledgement) this.#acknowledge(node, fallback_for);
-      else this.#send(node, fallback_for);
+      else this.#send(node, fallback_for, is_replacement);
     }
     this.#end();
   }
@@ -74,18 +73,19 @@ class WriteStory {
     this.#add(`${text}${this.#over(via, to)}.`, [], [this.#edge(via, to, 'to-client')]);
   }
 
-  #send(peer: number, hint_for: number | null): void {
+  #send(peer: number, hint_for: number | null, isRetry: boolean): void {
     const from = this.#coordinator;
     const name = this.#names(peer);
     const isStored = this.write.stored.includes(peer);
     this.#reached.push(peer);
     const role = hint_for === null ? 'replica' : 'fallback node';
-    const isRetry = this.#asked.includes(hint_for ?? -1);
-    const cause = isRetry ? `Without an acknowledgement for ${this.#names(hint_for ?? -1)}, ` : '';
+    const cause =
+      isRetry && hint_for !== null
+        ? `Without an acknowledgement for ${this.#names(hint_for)}, `
+        : '';
     const sending = `${cause}${this.#names(from)} sends it to the ${role} ${name}${this.#over(from, peer)}.`;
     const effect = isStored ? `stores ${this.#copyFor(hint_for)}` : 'has not reported storing it';
     const look = hint_for === null ? 'writing' : 'hinted';
-    this.#asked.push(hint_for ?? peer);
     this.#sent.push(this.#edge(from, peer, !isStored && this.#obstacle(peer) ? 'blocked' : look));
     this.#add(`${sending} ${name} ${effect}.`, [peer], this.#sent);
   }
@@ -108,9 +108,7 @@ class WriteStory {
   /** Counts an acknowledgement, and says what it means for the quorum. */
   #count(node: number, standsInFor: number | null): string {
     if (this.#counted.length === this.#need) return 'The quorum was already complete.';
-    if (standsInFor !== null && this.setting.ring.quorum !== 'sloppy') {
-      return 'A strict quorum does not count a fallback node.';
-    }
+    if (!this.write.quorum.includes(node)) return 'A strict quorum does not count a fallback node.';
     this.#counted.push(node);
     const subject = standsInFor === null ? 'That is' : 'A sloppy quorum counts that as';
     return `${subject} acknowledgement ${this.#counted.length} of ${this.#need}.`;
