@@ -29,8 +29,8 @@ function following(...history) {
 }
 
 /** The node's clock is off by minutes. It reports at `at_ms`, and its report takes `late_ms`. */
-function report(observer, node, events, { at_ms = 200, late_ms = 0, life = 2 } = {}) {
-  const clock = node * 60_000;
+function report(observer, node, events, options = {}) {
+  const { at_ms = 200, late_ms = 0, life = 2, clock = node * 60_000 } = options;
   const gossip = {
     rules,
     heartbeat: { incarnation: life, number: 1 },
@@ -115,6 +115,14 @@ test('a node that has restarted unseen suspects nobody', () => {
   expect(suspicion()).toBeNull();
   const kinds = observer.readGossip(ids(2), 900).entries.map(({ kind }) => kind);
   expect(kinds).toEqual(['suspect', 'trust', 'heartbeat']);
+});
+
+test('the events of a restarted node keep their times although its clock has gone back', () => {
+  const observer = following();
+  const suspicion = (at_ms) => [{ kind: 'suspect', by: 'timeout', at_ms }];
+  report(observer, 2, suspicion(100));
+  report(observer, 2, suspicion(5_000), { at_ms: 5_100, life: 3, clock: -4_000 });
+  expect(observer.opinions(1, 0, CART, ids(2))[0].suspicion).toMatchObject({ at_ms: 5_000 });
 });
 
 test('a record keeps the latest heartbeats, and none from before a gap', () => {

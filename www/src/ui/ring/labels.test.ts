@@ -118,6 +118,17 @@ test.each(['milk', 'milk, eggs'])(
   },
 );
 
+test('a write is not lost while the version of its first coordinator survives', async () => {
+  const act = await firstMinute();
+  const cut = (from: string, to: string) => ({
+    cut: { from: [...from], to: [...to], one_way: true },
+  });
+  // A stores the forwarded write but cannot respond, so F forwards it to B as well.
+  await act(cut('A', 'BCDEF'), cut('BCDE', 'A'), put('milk', 'F'));
+  expect((await act(...[...'BCDE'].map(erase))).Ann).toBe('✓ Saved');
+  expect((await act(erase('A'))).Ann).toBe('✕ Saved write is lost');
+});
+
 test('a node’s card explains its later name in a clock', async () => {
   const act = await firstMinute();
   await act(put('milk', 'A'));
