@@ -187,7 +187,8 @@ function snapshot(ask: Ask): Snapshot {
   const next = head[FrameHead.NextEvent] ?? 0;
   const isPast = ({ at_ms }: { at_ms: number }) => at_ms <= (head[FrameHead.Now] ?? 0);
   const ring = w.ring();
-  const spots: Record<string, Spot> = {};
+  // A key may be called `__proto__`.
+  const spots: Record<string, Spot> = Object.create(null);
   for (const key of ask.spots) {
     const view = w.key(key);
     const listed = view.walk.filter((step) => step.place !== undefined && step.place <= ring.n);
