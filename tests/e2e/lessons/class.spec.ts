@@ -212,8 +212,15 @@ test('a phone votes, plays the wall’s run, and returns', phones, async ({ page
   await expect(page.locator('.wayin')).toBeHidden();
   await expect(shownText(page, '1 of 1 voted')).toBeVisible();
 
+  await page.keyboard.press('o');
+  await page.getByRole('alert').filter({ hasText: 'Close the vote' }).getByRole('button').click();
+
   // Closed, the vote shows its counts; then the run answers, and is played to its end.
   await page.keyboard.press('PageDown');
+  await expect(page.getByRole('button', { name: /Two.*1 vote\b/ })).toBeVisible(soon);
+  // A visit to the whiteboard keeps the counts, and opens no second vote.
+  await page.keyboard.press('o');
+  await page.getByRole('button', { name: 'Back to lesson 2' }).click();
   await expect(page.getByRole('button', { name: /Two.*1 vote\b/ })).toBeVisible(soon);
   await page.keyboard.press('PageDown');
   await expect(page.getByRole('button', { name: /this happened/ })).toBeVisible(soon);

@@ -124,7 +124,9 @@ export class Checks {
     }
     if (layout === 'lecture') return;
     const header = this.page.locator('.masthead nav:visible');
-    await expect(header, `the header of ${place}`).toContainText(/Course\s*Explore\s*Live ring/);
+    await expect(header, `the header of ${place}`).toContainText(
+      /Course\s*Whiteboard\s*Explore\s*Live ring/,
+    );
   }
 
   async #controlsAreReachable(): Promise<void> {

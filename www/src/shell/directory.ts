@@ -118,6 +118,9 @@ class Directory {
       this.#entry('The first minute', 'A write survives the failure of a replica', {
         subject: { kind: 'first-minute' },
       }),
+      this.#entry('The whiteboard', 'Two clients, your own keys, and any fault', {
+        subject: { kind: 'whiteboard' },
+      }),
       this.#entry(SHOP.title ?? '', 'Kill a node, and watch every cart recover', {
         subject: { kind: 'shop' },
       }),

@@ -6,24 +6,25 @@ import { askForCode, hostsClasses, resumer } from '../features/classroom/entry';
 import { canLearn, isFirstMinute, isLearn } from '../state/layout';
 import type { RunView } from '../state/run-store';
 import { isShop } from '../state/shop/scenario';
+import { openWhiteboard } from '../state/ways';
 import { current, header, placeLink, quorumSettings } from '../ui/header';
 import { ARTICLE, ARTICLE_TITLE, hasManual, MANUAL, manualLink } from '../ui/manual';
 import { sourceLink } from '../ui/repository';
 import type { Parts } from './parts';
 
 export function learnHeader(parts: Parts): TemplateResult {
-  const { app, toggleKeys } = parts;
+  const { app } = parts;
   const reading = html`${manualLink(ARTICLE, ARTICLE_TITLE)} ${manualLink(MANUAL, 'Manual')}`;
   const join = html`<div class="join"
     ><button class="btn" @click=${askForCode(app)}>Join a class</button></div>`;
   const middle = html`<p><span>How Amazon’s Dynamo, a key-value store, keeps accepting writes while
       machines fail</span> ${hasManual(app.ui) ? reading : nothing} ${sourceLink(app.ui)}</p>
     ${hostsClasses(app) && !app.guide.isLesson ? join : nothing}`;
-  return header({ host: parts.host, middle, links: links(parts), toggleKeys });
+  return headerWith(parts, middle);
 }
 
 export function exploreHeader(parts: Parts, offersLearn: boolean): TemplateResult {
-  const { app, menu, views, door, toggleKeys } = parts;
+  const { app, menu, views, door } = parts;
   // A class has its own name, and no other scenario to choose.
   const name = app.ui.room?.title;
   const learn = html`<button class="quiet switch" ?disabled=${door.writing !== null}
@@ -34,7 +35,7 @@ export function exploreHeader(parts: Parts, offersLearn: boolean): TemplateResul
     ${app.ui.isPhone ? nothing : settingsButton(parts)}
     <span class="quiet checks" role="group" aria-label="Checks">${checksSummary(app)}</span>
     ${canLearn(app) && offersLearn ? learn : nothing} ${app.ui.isPhone ? nothing : classButton(parts)}</div>`;
-  return header({ host: parts.host, middle, links: links(parts), toggleKeys, look: 'top' });
+  return headerWith(parts, middle, 'top');
 }
 
 /** A lesson has this button in its own panel. */
@@ -47,8 +48,8 @@ function classButton({ app: { run, ui, guide } }: Parts): TemplateResult | typeo
 export const pageHeader = (parts: Parts): TemplateResult =>
   header({ host: parts.host, middle: nothing, links: places(parts), toggleKeys: parts.toggleKeys });
 
-export const plainHeader = (parts: Parts): TemplateResult =>
-  header({ host: parts.host, middle: nothing, links: links(parts), toggleKeys: parts.toggleKeys });
+export const headerWith = (parts: Parts, middle: unknown = nothing, look = ''): TemplateResult =>
+  header({ host: parts.host, middle, links: links(parts), toggleKeys: parts.toggleKeys, look });
 
 /** A participant follows the class, and a presenter must stay in the simulator. */
 function places({ app, menu, host }: Parts): TemplateResult | typeof nothing {
@@ -56,16 +57,19 @@ function places({ app, menu, host }: Parts): TemplateResult | typeof nothing {
   if (ui.room?.title) return nothing;
   const { page, subject } = ui.place;
   const isInCourse = isLearn(app) || ['lesson', 'demonstration'].includes(subject.kind);
-  const isExploring = page ? page.kind === 'scenarios' : !isInCourse;
+  const isOnBoard = !page && subject.kind === 'whiteboard';
+  const isExploring = page ? page.kind === 'scenarios' : !isInCourse && !isOnBoard;
   const ring = !page &&
     isExploring &&
     subject.kind === 'shop' && { view: '', draft: null, story: null };
   const resume = resumer(app);
   return html`${resume ? html`<button class="btn" @click=${resume}>Resume class</button>` : nothing}
     <button class="quiet to-course" aria-haspopup="dialog"
-      aria-expanded=${menu.page === 'course'} aria-current=${current(!isExploring)}
+      aria-expanded=${menu.page === 'course'} aria-current=${current(!isExploring && !isOnBoard)}
       aria-label="Course: lessons, practice and teaching"
       @click=${ui.link({ page: { kind: 'course' } })}>Course</button>
+    <button class="quiet to-whiteboard" aria-current=${current(isOnBoard)}
+      @click=${() => openWhiteboard(app)}>Whiteboard</button>
     <button class="quiet" aria-current=${current(isExploring)}
       @click=${ui.link({ subject: { kind: 'shop' }, layout: 'explore', ...ring })}>Explore</button>
     ${ui.isWhole && !ui.room ? placeLink(host, 'live=shop', 'Live ring') : nothing}`;

@@ -2,9 +2,9 @@
 
 import { lessonKeys } from '../features/lessons/keys';
 import type { App } from '../state/app';
-import { type Deeds, deedOfPress, type KeyHandler } from '../state/keys';
+import { type Deeds, deedOfPress, type KeyHandler, type KeyPress } from '../state/keys';
 import { presenterKeys } from '../state/presenter-keys';
-import { isPresenting } from '../state/ways';
+import { isPresenting, openWhiteboard } from '../state/ways';
 import type { Parts } from './parts';
 
 /**
@@ -21,6 +21,10 @@ export function keyHandlers(
     app.ui.demonstration?.hasPicture ? null : modes.overlay,
     app.ui.room,
     lessonKeys(app),
+    {
+      shortcut: (press) =>
+        letters && isForWhiteboard(app, press) ? () => openWhiteboard(app) : null,
+    },
     app.ui.demonstration,
     { clicker: () => views.keys ?? null },
     modes.active,
@@ -28,6 +32,9 @@ export function keyHandlers(
   ];
   return isPresenting(app) ? [presenterKeys(app.speaker, handlers), ...handlers] : handlers;
 }
+
+const isForWhiteboard = ({ guide, ui }: App, { key, typing }: KeyPress): boolean =>
+  guide.isLesson && !ui.guideExit && !typing && key.toLowerCase() === 'o';
 
 function deedsOf(parts: Parts, focused: number): Deeds {
   const { app, time, toggleKeys: help, dismiss } = parts;

@@ -6,15 +6,19 @@ import { excerptMode } from './excerpt';
 import { inspectMode } from './inspect';
 import { learnMode } from './learn';
 import type { Parts } from './parts';
+import { whiteboardMode } from './whiteboard-mode';
 
 export class Modes {
+  readonly whiteboard: ReturnType<typeof whiteboardMode>;
   readonly #modes: readonly Mode[];
   readonly #default: Mode;
 
   constructor(private readonly parts: Parts) {
     const { app, host, explorer } = parts;
+    this.whiteboard = whiteboardMode(parts);
     this.#modes = [
       excerptMode(parts),
+      this.whiteboard,
       learnMode(parts),
       new ShopMode(app, host, () => explorer.shopPanels()),
     ];

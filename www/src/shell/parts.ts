@@ -201,11 +201,17 @@ export class Parts {
 
   rendered(): void {
     this.views.rendered(this.router.isBusy);
+    this.modes.whiteboard.figure?.rendered();
     this.time.attach();
     const isFatal = this.app.run.fatal !== null;
     // The crash panel replaces the ring, so it takes the focus.
     if (isFatal && !this.#wasFatal) this.focusAfterRender('.panic[tabindex]');
     this.#wasFatal = isFatal;
+  }
+
+  themed(): void {
+    this.views.themed();
+    this.modes.whiteboard.figure?.themed();
   }
 
   stop(): void {
@@ -215,6 +221,7 @@ export class Parts {
     this.download.stop();
     this.experiments.close();
     this.views.stop();
+    this.modes.whiteboard.figure?.stop();
     this.door.stop();
     this.time.detach();
     this.app.actions.stop();

@@ -98,7 +98,7 @@ export class DynamoPlayground extends LitElement {
   #address: Address | null = null;
   /** The document's own title, which follows that of the place. */
   readonly #siteTitle = document.title;
-  #recoloured = () => (this.#isBegun ? this.#parts.views : this.#live)?.themed?.();
+  #recoloured = () => (this.#isBegun ? this.#parts : this.#live)?.themed?.();
   #restyled = (): void => {
     this.#recoloured();
     this.requestUpdate();

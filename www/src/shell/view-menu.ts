@@ -18,8 +18,10 @@ export function viewMenu(ui: UiState, shown: ViewRow, ring?: Ring): TemplateResu
   const views = OFFERED.filter(
     ({ isAskedFor, appliesTo }) => !isAskedFor && (!appliesTo || (ring && appliesTo(ring))),
   );
+  // The shop's screen has no word to spare.
+  const labelLook = ui.place.subject.kind === 'shop' ? 'unseen' : 'k';
   return html`<details class="views" @focusout=${closeOnBlur} @keydown=${keys}>
-    <summary class="quiet"><span class="k">View:</span> <b>${shown.name}</b><i class="caret"></i
+    <summary class="quiet"><span class=${labelLook}>View:</span> <b>${shown.name}</b><i class="caret"></i
       ></summary>
     <div class="view-list" tabindex="-1" @click=${close}
       >${group('Views', views)}${group('Tools', tools)}</div>

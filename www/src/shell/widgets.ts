@@ -6,7 +6,7 @@ import { taskControls } from '../features/lessons/panel';
 import { type Settings, settingsRows } from '../ui/keyhelp';
 import type { Widgets } from '../ui/mode';
 import { guide, lineNow, strip } from './guide';
-import { exploreHeader, plainHeader, settingsButton } from './header';
+import { exploreHeader, headerWith, settingsButton } from './header';
 import type { Parts } from './parts';
 import { sentence } from './sentence';
 
@@ -21,7 +21,7 @@ export function widgetsOf(parts: Parts, preferences: Settings, drawer: Drawer): 
   return {
     isEditing: door.writing !== null,
     header: ({ offersLearn }) => exploreHeader(parts, offersLearn),
-    plainHeader: () => (app.ui.excerpt ? null : plainHeader(parts)),
+    plainHeader: () => (app.ui.excerpt ? null : headerWith(parts)),
     guide(own) {
       const usual = () => app.ui.room?.guide?.() ?? html`${own()}`;
       return door.writing?.template(usual) ?? usual();

@@ -22,6 +22,10 @@ export const isLearn = (app: Deps): boolean =>
 export const isFirstMinute = ({ run }: { run: Pick<App['run'], 'subject'> }): boolean =>
   run.subject.kind === 'first-minute';
 
+/** Whether the whiteboard is on the screen, with its run. The editor replaces it. */
+export const isWhiteboard = ({ run, ui: { place } }: Pick<App, 'run' | 'ui'>): boolean =>
+  run.subject.kind === 'whiteboard' && place.subject.kind === 'whiteboard' && place.draft === null;
+
 /** Whether the request form and the network tools are shown. */
 export function hasControls(app: Deps): boolean {
   if (!isLearn(app)) return true;

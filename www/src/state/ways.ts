@@ -1,6 +1,7 @@
 /** The reader's ways through a lesson, and from one lesson to the next. */
 
 import type { App } from './app';
+import { WHITEBOARD } from './content/subject';
 import { isInShortLecture } from './lecture-place';
 import { toLesson } from './place';
 
@@ -9,6 +10,13 @@ type Deps = Pick<App, 'ui' | 'playback' | 'guide'>;
 /** Whether the page is shown to an audience, so that it takes all of a clicker's keys. */
 export const isPresenting = ({ run, guide }: Pick<App, 'run' | 'guide'>): boolean =>
   guide.isPresented || run.subject.kind === 'demonstration';
+
+/** Opens the whiteboard: in a lesson with a copy of its run, and otherwise as it was left. */
+export function openWhiteboard(app: App): void {
+  const { ui, guide } = app;
+  const copy = async () => (await import('./whiteboard-runs')).copyLesson(app);
+  ui.guard(guide.isLesson && !ui.place.page ? copy() : ui.go({ subject: WHITEBOARD }));
+}
 
 /** The Next button: stops autoplay, or advances the story, the lesson or else the run. */
 export async function pressNext(app: Deps): Promise<void> {

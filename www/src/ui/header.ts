@@ -9,7 +9,7 @@ export interface Header {
   title?: string;
   /** What stands between the title and the links. */
   middle: unknown;
-  /** The links to the three places, and to whatever else the place offers. */
+  /** The links to the four places, and to whatever else the place offers. */
   links: unknown;
   toggleKeys(): void;
   /** Further classes. */

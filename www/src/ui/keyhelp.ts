@@ -14,6 +14,7 @@ const KEYS: readonly KeyRow[] = [
   ['[ ]', 'slower, faster'],
   ['K', 'kill or restart the node'],
   ['W', 'explain why'],
+  ['O', 'from a lesson to the whiteboard, and back'],
   ['X H N D', 'drop, hold, deliver now, duplicate a message'],
   ['← →', 'move around the ring'],
   ['Enter', 'inspect'],

@@ -76,6 +76,8 @@ class LessonPresenter implements Classroom {
   #voters = { id: '', by: [] as string[] };
   #outOfSync = 0;
   #isLate = false;
+  /** Set from opening the whiteboard until the next place has opened. The votes wait meanwhile. */
+  #isOnWhiteboard = false;
 
   constructor(
     app: Deps,
@@ -148,6 +150,11 @@ class LessonPresenter implements Classroom {
   #followLesson = (): void => {
     const { phase, trace, jumpTarget, at, isIntro } = this.#app.guide;
     const [{ subject }, { teaching, demonstration }] = [this.#app.run, this.#app.ui];
+    const { place: shown, revisitedStep } = this.#app.ui;
+    this.#isOnWhiteboard =
+      (shown.subject.kind === 'whiteboard' && !this.closeVote) ||
+      (this.#isOnWhiteboard && revisitedStep === 'opening');
+    if (this.#isOnWhiteboard) return;
     // Until its code has loaded, the demonstration's open vote must not be closed.
     if (jumpTarget !== null || (subject.kind === 'demonstration' && !demonstration)) return;
     const [question, asked, { state }] = [this.#question, demonstration?.asked, this.#presenter];

@@ -115,7 +115,7 @@ export class FirstMinute {
         ${run.acted ? html`<button class="quiet" @click=${again}>Start over</button>` : nothing}
         ${waysBack} ${isOver ? this.#whatIf() : nothing}
         ${isOver && hasMain ? [this.#realNodes(), this.#article()] : nothing} ${hasMain ? main : nothing}
-        ${isOver && hasMain ? this.#explore() : nothing}
+        ${isOver && hasMain ? [this.#explore(), this.#whiteboard()] : nothing}
       </div>`;
   }
 
@@ -185,6 +185,13 @@ export class FirstMinute {
       this.app.ui.changed();
     };
     return html`<button class="btn" @click=${start}>What if ${node} dies during a write?</button>`;
+  }
+
+  #whiteboard(): TemplateResult | typeof nothing {
+    const later = this.#ahead.loaded?.later;
+    if (!later) return nothing;
+    const open = (): void => this.app.ui.guard(later.continueFirstMinute(this.app));
+    return html`<button class="go" @click=${open}>The whiteboard</button>`;
   }
 
   #realNodes(): TemplateResult | typeof nothing {

@@ -2,4 +2,5 @@
 
 export { CartOutlook } from '../../narrator/cart-outlook';
 export { markedSentenceOf } from '../../narrator/sentences';
+export { continueFirstMinute } from '../../state/whiteboard-runs';
 export { killDuringWrite } from './what-if';

@@ -1,7 +1,7 @@
 /** Converts between a place and the parameters of an address, which the element's attributes share. */
 
 import { splitTitle } from '../../state/content/scenarios';
-import type { Subject } from '../../state/content/subject';
+import { type Subject, WHITEBOARD } from '../../state/content/subject';
 import { isLayoutName } from '../../state/layout';
 import type { Destination, LayoutName, Page, Place } from '../../state/place';
 import { VIEWS } from '../views';
@@ -9,6 +9,7 @@ import { VIEWS } from '../views';
 /** The parameters that say what is open. docs/reference/addresses.md describes them. */
 export const PLACE_PARAMETERS = [
   'explore',
+  'whiteboard',
   'demonstration',
   'scenario',
   'lesson',
@@ -45,6 +46,7 @@ function subjectIn(params: Params): Subject | undefined {
     const id = params[kind]?.trim();
     if (id) return { kind, id };
   }
+  if (isSet(params.whiteboard)) return WHITEBOARD;
   if (isSet(params.demonstration)) return { kind: 'demonstration' };
   return isSet(params.explore) ? { kind: 'shop' } : undefined;
 }
@@ -59,7 +61,8 @@ function pageIn(params: Params): Page | undefined {
   return { kind: 'practice', name: practice, question: question ?? '', isWatching: isSet(watch) };
 }
 
-function layoutIn({ view, puzzle, layout }: Params): LayoutName | undefined {
+function layoutIn({ view, puzzle, whiteboard, layout }: Params): LayoutName | undefined {
+  if (isSet(whiteboard)) return 'explore';
   // Only Learn has the controls of a puzzle.
   if (view === 'puzzles' || (puzzle && layout)) return 'learn';
   return isLayoutName(layout) ? layout : undefined;
@@ -113,7 +116,7 @@ export function paramsOf(
   const isImplied = isDefault || (view === 'puzzles' && kind !== 'puzzles');
   return {
     ...(kind === 'shop' && { explore: '' }),
-    ...(kind === 'demonstration' && { demonstration: '' }),
+    ...((kind === 'demonstration' || kind === 'whiteboard') && { [kind]: '' }),
     ...(id && kind !== 'figure' && { [kind]: id }),
     ...(id && step > 0 && { step: String(step + 1) }),
     ...(!isImplied && { view: shown }),
@@ -129,6 +132,7 @@ export function titleOf(place: Place, runTitle: string, guideViews: string[]): s
   const subject = {
     'first-minute': '',
     'six-nodes': topic,
+    whiteboard: 'Whiteboard',
     shop: 'Explore',
     demonstration: 'Demonstration',
     lesson: `Lesson ${place.subject.id}: ${topic}`,

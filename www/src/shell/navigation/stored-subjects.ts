@@ -41,7 +41,7 @@ export async function subjectOfStored(run: StoredRun): Promise<Subject> {
   const named = run.subject ?? (await subjectByTitle(run));
   const follows = (original?: ScenarioJson) =>
     original && JSON.stringify(run.reading?.scenario) === JSON.stringify(original);
-  if (named.kind === 'first-minute') return { kind: 'first-minute' };
+  if (named.kind === 'first-minute' || named.kind === 'whiteboard') return { kind: named.kind };
   if (isOnSixNodes(named)) return { kind: 'six-nodes' };
   if (named.kind === 'lesson') {
     const isOriginal = follows((await lessons()).lessonOf(named.id)?.scenario);

@@ -35,6 +35,10 @@ export async function startOf(app: App, subject: Subject, step = 0): Promise<Sta
       return { subject, layout: ui.chosenLayout, load: () => openFirstMinute(app, subject) };
     case 'shop':
       return { subject, layout: 'explore', load: () => openShop(app) };
+    case 'whiteboard': {
+      const { startWhiteboard } = await import('../../state/whiteboard-runs');
+      return { subject, layout: 'explore', load: () => startWhiteboard(app) };
+    }
     case 'demonstration': {
       const { openQuestion, questionAt } = await import('../../features/shop/scenes');
       const question = questionAt(step);

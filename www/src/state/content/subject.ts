@@ -3,11 +3,13 @@
 /** What the stage shows. `own` is any run that is not built in, and `puzzles` is their list. */
 export type Subject =
   | { kind: 'first-minute' | 'six-nodes' | 'shop' | 'demonstration' | 'puzzles'; id?: undefined }
+  | { kind: 'whiteboard'; id?: undefined }
   // `lesson` is set for a link to another version of that lesson, from which the course continues.
   | { kind: 'own'; id?: undefined; lesson?: string }
   | { kind: 'lesson' | 'puzzle' | 'scenario' | 'figure'; id: string };
 
 export const OWN: Subject = { kind: 'own' };
+export const WHITEBOARD: Subject = { kind: 'whiteboard' };
 
 export const isSameSubject = (one: Subject, other: Subject): boolean =>
   one.kind === other.kind && one.id === other.id;
@@ -31,6 +33,6 @@ export const isInCourse = (subject: Subject): boolean =>
  * demonstration keep theirs. Any other rerun gets none, and so opens as the user's own scenario.
  */
 export const subjectOfRerun = (subject: Subject): Subject | undefined =>
-  ['first-minute', 'demonstration'].includes(subject.kind) || isOnSixNodes(subject)
+  ['first-minute', 'whiteboard', 'demonstration'].includes(subject.kind) || isOnSixNodes(subject)
     ? subject
     : undefined;

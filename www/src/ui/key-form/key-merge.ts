@@ -16,7 +16,7 @@ const living = (versions: readonly Version[]): Version[] => versions.filter((it)
 /** The page receives only the beginning of a binary value, and can write only text. */
 export const isBinary = ({ value }: Version): boolean => typeof value === 'object';
 
-function isPlainList({ value, metadata = {} }: Version): boolean {
+export function isPlainList({ value, metadata = {} }: Version): boolean {
   const hasOtherType = Object.entries(metadata).some(
     ([name, type]) => name.toLowerCase() === 'content-type' && !PLAIN_TYPE.test(type),
   );

@@ -239,8 +239,11 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
   };
 
   const { ops = [], live } = run.snap ?? {};
+  // The whiteboard has its clients beside the ring, and names its keys by itself.
+  const isWhiteboard = app.ui?.place.subject.kind === 'whiteboard' && app.ui.place.draft === null;
+  const requests = isWhiteboard ? [] : ops;
   const clients = clientLabels(
-    ops.filter((op) => op.key === view?.key && isShown(g, run.nodeIndex(op.via ?? ''))),
+    requests.filter((op) => op.key === view?.key && isShown(g, run.nodeIndex(op.via ?? ''))),
     live !== undefined,
     view ? lostWrite(run, view) : undefined,
   );
@@ -268,7 +271,7 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
     });
   }
 
-  if (view) {
+  if (view && !isWhiteboard) {
     const text = `${isShop(run) ? view.key : keyText(view, run.snap?.ring, run.labels)} ↻`;
     const label = set({ of: 'Hash', look: 'bare', lines: [{ kind: 'role', text }] }, 1.1);
     const place = (placer: Placer) => placer.beside(keyAt(g, view.angle), 14 * g.k + 4, label);

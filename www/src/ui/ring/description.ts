@@ -6,7 +6,7 @@ import type { KeyView, Ring } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
 import { SMALL_RING } from '../tint';
 import { type Geometry, nodeTurn } from './geometry';
-import { keyText } from './numbers';
+import { hasNumbers, keyText } from './numbers';
 
 /** Returns an empty text for a ring with too many positions to listen to. */
 export function describeRing(g: Geometry, run: RunView, ring: Ring, view: KeyView | null): string {
@@ -19,7 +19,7 @@ export function describeRing(g: Geometry, run: RunView, ring: Ring, view: KeyVie
   const drawn = g.onCircle
     ? ring.nodes.map((_, i) => ({ turn: nodeTurn(g, i), text: named(i) }))
     : [];
-  const stops = numbered.length > 0 ? numbered : drawn;
+  const stops = hasNumbers(ring, run.labels) ? numbered : drawn;
   if (stops.length === 0 || stops.length > 2 * SMALL_RING) return '';
   if (view)
     stops.push({

@@ -40,8 +40,9 @@ const LOOKS: Partial<Record<WordedArrow['word'], string>> = {
 const fontOf = (g: Geometry): number => Math.max(FONT_MIN_PX, g.disc * 0.58);
 const brief = (name: string): string => (name.length <= NAME_MAX ? name : '');
 
-function textOf(badge: Badge): string {
+function textOf(badge: Badge, namesMax: number): string {
   if (badge.is === 'age') return `${brief(badge.about) && `${badge.about}: `}${badge.seconds} s`;
+  if (badge.suspects.length > namesMax) return `${badge.suspects.length} nodes?`;
   return [...new Set(badge.suspects.map((name) => `${brief(name)}?`))].join(' ');
 }
 
@@ -61,9 +62,15 @@ function boxOf(g: Geometry, node: number, ems: number): Box {
   return boxAround(shifted(nodeAt(g, node), offset), size);
 }
 
-function drawBadge(g: Geometry, node: number, badge: Badge): DetectionLayer {
+/** A mark with more than `namesMax` suspects counts them. */
+export function drawBadge(
+  g: Geometry,
+  node: number,
+  badge: Badge,
+  namesMax = Infinity,
+): DetectionLayer {
   const px = fontOf(g);
-  const text = textOf(badge);
+  const text = textOf(badge, namesMax);
   const ems = badge.is === 'age' ? WIDTHS.age : WIDTHS.padding + WIDTHS.letter * text.length;
   const box = boxOf(g, node, ems);
   const at = `translate(${pt({ x: box.left, y: box.top })})`;

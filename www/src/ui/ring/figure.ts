@@ -40,7 +40,7 @@ import { drawKey, drawWalk } from './key';
 import { Marks } from './marks';
 import { NodeMenu } from './node-menu';
 import { drawDot, drawNode, type NodeDrawing } from './nodes';
-import { drawNumbers, tokenNumbers } from './numbers';
+import { drawNumbers, hasNumbers, tokenNumbers } from './numbers';
 import { Painter } from './painter';
 import { readPalette } from './palette';
 import { Pointing } from './pointing';
@@ -155,6 +155,11 @@ export class RingFigure {
     return isShop(this.#app.run);
   }
 
+  /** Whether nodes with one given token each stay on the circle, also after a removal. */
+  protected get standsAtTokens(): boolean {
+    return this.isOverview;
+  }
+
   /** Whether every key has a mark. */
   protected get hasMarks(): boolean {
     return this.isOverview || !this.isPlain;
@@ -250,7 +255,8 @@ export class RingFigure {
     return this.#loadedLayer;
   }
 
-  #detection(g: Geometry): DetectionLayer | undefined {
+  /** Returns the marks above the nodes, which the cards keep clear of. */
+  protected overlay(g: Geometry): DetectionLayer | undefined {
     const { run, ui } = this.#app;
     const detection = this.isOverview ? undefined : ui.detection();
     if (detection && this.#drawDetection === undefined) {
@@ -293,7 +299,8 @@ export class RingFigure {
       textScale: textScale(),
       hasInnerMarks: live && isOverview,
     };
-    const given = ring && isOverview && ring.nodes.length <= smallMax ? givenTurns(ring) : null;
+    const given =
+      ring && this.standsAtTokens && ring.nodes.length <= smallMax ? givenTurns(ring) : null;
     const turns = given ?? (ring ? turnsOf(ring, smallMax) : null);
     const [nodes, partitions] = [ring?.nodes.length ?? 0, ring?.partitions ?? 1];
     const banded = measure(box, nodes, partitions, ring?.ends, turns);
@@ -333,7 +340,7 @@ export class RingFigure {
     const { run, ui } = this.#app;
     const stacks = isOverview ? [] : this.#stacks();
     const numbers = isOverview ? [] : tokenNumbers(g, ring, view, stacks, run.labels);
-    const detection = this.#detection(g);
+    const detection = this.overlay(g);
     const taken = [
       ...(detection?.boxes ?? []),
       ...(isOverview ? (shop?.obstacles(g, view) ?? []) : zoneBoxes(g, ring)),
@@ -342,7 +349,7 @@ export class RingFigure {
     ];
     this.taken = taken;
     this.#centre = isOverview ? null : centreBox(this.#app, g, view);
-    const keys = this.#keyNames();
+    const keys = this.keyNames();
     const nodes = [...ring.nodes.keys()].filter((node) => isShown(g, node));
     const focus = {
       walk: view?.walk ?? NO_WALK,
@@ -359,7 +366,7 @@ export class RingFigure {
       shop?.aboveNodes(g, view),
     ];
     // Questions ask about numbered positions, so those are also spoken.
-    return html`<p class="unseen" ?data-announce=${Boolean(ring.hash_space)}
+    return html`<p class="unseen" ?data-announce=${hasNumbers(ring, run.labels)}
       >${isOverview ? nothing : describeRing(g, run, ring, view)}</p><svg class="ring"
       viewBox="${-g.width / 2} ${-g.height / 2} ${g.width} ${g.height}"
         role="group" aria-label="Ring of ${ring.nodes.length} nodes${partitions}"
@@ -439,7 +446,8 @@ export class RingFigure {
     });
   }
 
-  #keyNames(): string[] {
+  /** Returns the keys that have a diamond on the ring. */
+  protected keyNames(): string[] {
     const { spots, snap } = this.#app.run;
     const { selection } = this.#app.ui;
     const used = new Set(this.isPlain ? [] : snap?.ops.map((op) => op.key));

@@ -17,6 +17,10 @@ export interface TokenNumber extends Box {
 const DIGIT_EM = 0.62;
 const sizeOf = (g: Geometry): number => Math.max(12 * g.textScale, (g.onCircle ? 17 : 15) * g.k);
 
+/** A ring with given tokens hides their numbers if it has an empty list of labels. */
+export const hasNumbers = ({ hash_space }: Ring, labels?: Labels): boolean =>
+  hash_space !== undefined && (!labels || Object.keys(labels).length > 0);
+
 /** Omits a number that has no room. The number line has them all. */
 export function tokenNumbers(
   g: Geometry,
@@ -26,7 +30,7 @@ export function tokenNumbers(
   labels?: Labels,
 ): TokenNumber[] {
   const tokens = tokensOf(ring);
-  if (tokens.length === 0) return [];
+  if (!hasNumbers(ring, labels)) return [];
   const square = (side: number) => ({ width: side, height: side });
   const badges = view && !g.onCircle ? walkTurns(g, view) : [];
   const taken = [

@@ -1,0 +1,205 @@
+import { expect, test } from 'vitest';
+import { isBackground } from '../../engine/frame';
+import { NEW_WHITEBOARD, restoreWhiteboard } from '../../state/whiteboard-runs';
+import { insideOf } from './inside';
+import { storesOf } from './stores';
+import { type OpenBoard, openBoard } from './test-support';
+
+const rowOf = ({ board }: OpenBoard, key = 'cart:ann') =>
+  Object.fromEntries(storesOf(board).rows.find((row) => row.key === key)?.cells ?? []);
+
+const kill = (node: string) => [{ crash: { node, disk: 'keep' as const } }];
+
+/** Ann and Bob read the empty cart, and then both write through A. */
+async function writeConcurrently({ send }: OpenBoard): Promise<void> {
+  await send('Ann', 'get');
+  await send('Bob', 'get', { via: 'A' });
+  await send('Ann', 'put');
+  await send('Bob', 'put');
+}
+
+test('writes through one coordinator are siblings, until a merge replaces them', async () => {
+  const tab = await openBoard();
+  await writeConcurrently(tab);
+  expect(tab.board.card('Ann')).toMatchObject({ hasSiblings: false, merge: undefined });
+  await tab.send('Ann', 'get');
+  expect(tab.board.card('Ann')).toMatchObject({ hasSiblings: true, merge: { value: 'milk, jam' } });
+  await tab.send('Ann', 'merge');
+  expect(tab.caption()).toMatch(/It replaces the 2 siblings\.$/);
+  expect(tab.board.draft('Ann').value).toBe('milk, jam');
+});
+
+test('with plain vector clocks, the page says that a write was lost', async () => {
+  const tab = await openBoard();
+  const config = { ...NEW_WHITEBOARD.config, versioning: 'vector-clock' };
+  await restoreWhiteboard(tab.app, { ...NEW_WHITEBOARD, config }, 0);
+  await writeConcurrently(tab);
+  expect(tab.caption()).toContain('the acknowledged write of “milk” is lost');
+});
+
+test('siblings that are no plain lists get no merge', async () => {
+  const { send, board } = await openBoard();
+  await send('Ann', 'put', { value: '{"a": 1}' });
+  await send('Bob', 'put', { value: '{"b": 2}' });
+  await send('Bob', 'get');
+  expect(board.card('Bob')).toMatchObject({ hasSiblings: true, merge: undefined });
+});
+
+test('a delete, metadata and another context reach the engine, and bad input does not', async () => {
+  const tab = await openBoard();
+  const { send, board, app } = tab;
+  await send('Ann', 'put', { metadata: 'colour: white' });
+  await send('Bob', 'get');
+  expect(board.card('Bob').seen?.versions[0]?.metadata).toEqual({ colour: 'white' });
+  await send('Bob', 'put', { context: { is: 'none' } });
+  expect(rowOf(tab).A).toBe('siblings');
+  await send('Ann', 'get');
+  await send('Bob', 'delete', { context: { is: 'other', id: board.card('Ann').seen?.id ?? '' } });
+  expect(rowOf(tab)).toEqual({ A: 'deleted', B: 'deleted', C: 'deleted' });
+  const { kept } = app.run;
+  await send('Ann', 'put', { metadata: 'colour' });
+  expect(app.ui.notice).toContain('Line 1 of the metadata has no name');
+  await send('Ann', 'get', { key: '' });
+  expect([app.ui.notice, app.run.kept]).toEqual(['The key is empty. Type one.', kept]);
+});
+
+test('a client remembers a context that is older than the newest fifty requests', async () => {
+  const tab = await openBoard();
+  await tab.send('Ann', 'put');
+  for (let i = 0; i < 55; i++) await tab.send('Bob', 'get', { key: `k${i}` }, 200);
+  expect(tab.board.keys).toHaveLength(8);
+  await tab.send('Ann', 'put', { value: 'eggs' });
+  expect(rowOf(tab)).toEqual({ A: 'current', B: 'current', C: 'current' });
+});
+
+test('a fault during a request gets an account, with that request’s W', async () => {
+  const { send, board, wait, caption } = await openBoard();
+  await send('Bob', 'put', { key: 'apple' }, 20);
+  await board.act(kill('B'));
+  await wait(3000);
+  expect(caption()).toMatch(
+    /^B went down before it answered, so Bob’s write timed out\. Yet .*C and D/,
+  );
+  board.setQuorum('r', 1);
+  await send('Ann', 'get', { key: 'apple', via: 'C' });
+  expect(caption()).toBe('Ann’s read of apple returned “jam” from C (R = 1).');
+});
+
+test('another N keeps the data, lowers the quorums, and can be undone', async () => {
+  const tab = await openBoard();
+  const { board, app } = tab;
+  board.setQuorum('w', 3);
+  await tab.send('Ann', 'put', {}, 3_600_000);
+  const { kept } = app.run;
+  await board.reshape({ n: 1 });
+  await tab.settle();
+  expect([board.quorums, rowOf(tab)]).toEqual([{ n: 1, r: 1, w: 1 }, { A: 'current' }]);
+  expect(app.run.frame.now).toBeLessThan(200_000);
+  await board.undo();
+  expect(tab.caption()).toBe('You undid the change to N = 1.');
+  expect([JSON.parse(app.run.kept), board.quorums.w]).toEqual([JSON.parse(kept), 3]);
+});
+
+test('fewer nodes name the actions that are left out, and later writes keep a context', async () => {
+  const tab = await openBoard();
+  await tab.send('Ann', 'put');
+  await tab.send('Ann', 'put', { value: 'eggs', via: 'F' });
+  await tab.send('Ann', 'put', { value: 'tea', via: 'A' });
+  await tab.board.act(kill('E'));
+  await tab.board.reshape({ nodes: 4 });
+  await tab.settle();
+  expect(tab.caption()).toBe(
+    'The ring now has 4 nodes. Your actions were replayed on it, except Ann’s write of cart:ann and the kill of E.',
+  );
+  expect(tab.engine.viewOf('cart:ann')?.alive).toMatchObject([{ value: 'tea' }]);
+  await tab.board.reshape({ nodes: 6 });
+  expect(JSON.parse(tab.app.run.kept).config.nodes).toEqual(NEW_WHITEBOARD.config?.nodes);
+});
+
+test('Undo returns to just before the last action, and waiting adds nothing to the run', async () => {
+  const { app, board, send, wait, caption } = await openBoard();
+  await send('Ann', 'put');
+  const { now, digest } = app.run.frame;
+  const before = { kept: app.run.kept, now: expect.closeTo(now), digest };
+  await board.act(kill('C'));
+  await wait(60_000);
+  await board.undo();
+  const { kept, frame } = app.run;
+  expect({ kept, now: frame.now, digest: frame.digest }).toEqual(before);
+  expect([caption(), app.past.later]).toEqual(['You undid the kill of C.', null]);
+});
+
+test('a join that moves no key says so, and a removal names those that move', async () => {
+  const { board, send, wait, caption } = await openBoard();
+  await send('Ann', 'put', { key: 'zebra' });
+  await board.addNode();
+  await wait(10_000);
+  expect(caption()).toBe('G joins the ring. No key moves.');
+  await board.act([{ leave: { node: 'E' } }]);
+  await wait(10_000);
+  expect(caption()).toBe('E leaves the ring. So zebra moves from E to A.');
+});
+
+test('a dead node’s heartbeat stands still in the table of another', async () => {
+  const { board, wait, app } = await openBoard();
+  await wait(5000);
+  await board.act(kill('C'));
+  board.openNode(app.run.nodeIndex('D'));
+  const peer = (name: string) => insideOf(board)?.peers.find((one) => one.name === name);
+  await wait(6000);
+  const [dead, living] = [peer('C')?.heartbeat, peer('A')?.heartbeat];
+  await wait(10_000);
+  expect(peer('C')).toMatchObject({ isSuspected: true, heartbeat: { number: dead?.number } });
+  expect(peer('C')?.heartbeat?.age_ms).toBeCloseTo((dead?.age_ms ?? 0) + 10_000, -1);
+  expect(peer('A')?.heartbeat?.number).toBeGreaterThan((living?.number ?? Infinity) + 5);
+});
+
+test('idle time is real time, a request is slowed, and the wait for suspicions is sped up', async () => {
+  const { engine, board, send, wait, settle, caption } = await openBoard();
+  const { clock } = engine;
+  expect([clock.pace.is, clock.rate]).toEqual(['steady', 1000]);
+  await send('Ann', 'put', {}, 10);
+  expect(clock.pace.is).toBe('slowed');
+  expect(clock.rate).toBeLessThanOrEqual(50);
+  await wait(3000);
+  await board.act(kill('C'));
+  await settle();
+  expect([clock.pace, clock.rate]).toEqual([{ is: 'sped-up', factor: 3 }, 3000]);
+  await clock.skip();
+  await settle();
+  expect([clock.pace.is, caption()]).toEqual([
+    'steady',
+    'C is down. Each running node has decided by itself to suspect it.',
+  ]);
+});
+
+test.each([0, 330, 660])(
+  'no long frame skips a write to a fallback node, or its handoff, %i ms into a round',
+  async (delay_ms) => {
+    const tab = await openBoard();
+    const { app, engine, board } = tab;
+    /** Plays frames of a fifth of a second. Returns in how many of them a message is on the screen. */
+    const framesWith = async (isWanted: (from: string, to: string) => boolean): Promise<number> => {
+      const { run } = app;
+      const { frame } = run;
+      let frames = 0;
+      for (const end_ms = frame.now + 5000; frame.now < end_ms; ) {
+        await tab.wait(engine.clock.rate / 5);
+        const messages = Array.from({ length: frame.messages }, (_, i) => i);
+        const isShown = (i: number): boolean =>
+          !isBackground(frame.kind(i)) &&
+          isWanted(run.nodeName(frame.from(i)), run.nodeName(frame.to(i)));
+        if (messages.some(isShown)) frames += 1;
+      }
+      return frames;
+    };
+    await board.act(kill('C'));
+    await tab.send('Ann', 'put', {}, 0);
+    expect(await framesWith((from, to) => from === 'A' && to === 'D')).toBeGreaterThanOrEqual(3);
+    await tab.wait(15_000 + delay_ms);
+    await board.act(board.remedy?.commands ?? []);
+    await tab.settle();
+    expect(await framesWith((from, to) => from === 'D' && to === 'C')).toBeGreaterThanOrEqual(3);
+    expect(rowOf(tab)).toEqual({ A: 'current', B: 'current', C: 'current' });
+  },
+);

@@ -1,0 +1,253 @@
+/** The whiteboard without its templates: what the visitor has chosen, and what each control does. */
+
+import type { Command } from '../../engine/actions';
+import { lastsAt } from '../../engine/actions';
+import { hasLeft } from '../../engine/members';
+import { type BoardStatement, narrateBoard } from '../../narrator/whiteboard';
+import {
+  boardSentence,
+  quorumSentence,
+  replayedSentence,
+  undoneSentence,
+} from '../../narrator/whiteboard-words';
+import { CART } from '../../state/content/scenarios';
+import { faultOf, HEAL } from '../../state/faults';
+import { CommandQueue } from '../../state/guide/queue';
+import { listOf } from '../../state/name-lists';
+import type { Remedy } from '../../state/remedies';
+import type { BoardEngine, Shape } from '../../state/whiteboard';
+import { freeName } from '../../ui/names';
+import { SMALL_RING } from '../../ui/tint';
+import {
+  type CardState,
+  type Client,
+  cardOf,
+  contextsOf,
+  type Draft,
+  requestOf,
+  type Verb,
+} from './clients';
+
+/** The ring and the table name this many keys. */
+export const KEYS_MAX = 8;
+
+/** What the visitor has chosen. It is stored with the place, so that it survives a reload. */
+interface Choices {
+  drafts: Partial<Record<Client, Draft>>;
+  /** Absent while the ring's own applies. */
+  r?: number;
+  w?: number;
+  hidesGossip?: boolean;
+}
+
+const FIRST_VALUES: Record<Client, string> = { Ann: 'milk', Bob: 'jam' };
+
+export class Board {
+  readonly #queue = new CommandQueue();
+  /** Tells of a change that is no action of the run, until the next action. */
+  #note: { text: string; after: string; choices: Choices } | undefined;
+
+  constructor(readonly engine: BoardEngine) {}
+
+  get #choices(): Choices {
+    const { asked } = this.engine.ui;
+    asked.whiteboard ??= { drafts: {} } satisfies Choices;
+    return asked.whiteboard as Choices;
+  }
+
+  /** Keeps a key selected, and the table's keys watched. Call it after each change. */
+  update(): void {
+    const { engine } = this;
+    // Until a new run has its first snapshot, the receipts are those of the last.
+    if (engine.run.spots.size === 0) return;
+    if (!engine.ui.selection.key) this.showKey(engine.receipts[0]?.key ?? CART);
+    engine.watch(this.keys);
+  }
+
+  // ── what is shown ───────────────────────────────────────────────────────────────────────────
+
+  /** The selected key and the latest ones, in the order of their first use. */
+  get keys(): string[] {
+    const used = this.engine.receipts.map(({ key }) => key);
+    const latest = [...new Set([this.engine.ui.selection.key, ...used])].filter(Boolean);
+    const firstUse = (key: string): number => used.lastIndexOf(key);
+    return latest.slice(0, KEYS_MAX).sort((one, other) => firstUse(other) - firstUse(one));
+  }
+
+  /** The names of the nodes that have not been removed. */
+  get members(): string[] {
+    const ring = this.engine.run.snap?.ring;
+    return ring?.nodes.flatMap(({ name }) => (hasLeft(ring, name) ? [] : name)) ?? [];
+  }
+
+  get running(): string[] {
+    const nodes = this.engine.run.snap?.state.nodes;
+    return this.members.filter((name) => nodes?.[name]?.state === 'up');
+  }
+
+  /** N, and the R and W of the next request. */
+  get quorums(): Record<'n' | 'r' | 'w', number> {
+    const { n = 1, ...ring } = this.engine.run.snap?.ring ?? { r: 1, w: 1 };
+    const { r = ring.r, w = ring.w } = this.#choices;
+    return { n, r: Math.min(r, n), w: Math.min(w, n) };
+  }
+
+  get showsGossip(): boolean {
+    return !this.#choices.hidesGossip;
+  }
+
+  /** Beyond this size, nodes have neither colours nor cards. */
+  get canGrow(): boolean {
+    return this.engine.run.frame.nodes < SMALL_RING;
+  }
+
+  draft(client: Client): Draft {
+    const { members, engine } = this;
+    const draft = this.#choices.drafts[client] ?? this.#firstDraft(client);
+    // Undo, or another number of nodes, may have taken its node away.
+    const usual = members[client === 'Ann' ? 0 : 1] ?? members[0] ?? '';
+    return engine.run.nodeIndex(draft.via) < 0 ? { ...draft, via: usual } : draft;
+  }
+
+  /** In a run that comes from elsewhere, a client goes on from the value that it has seen. */
+  #firstDraft(client: Client): Draft {
+    const key = this.engine.ui.selection.key || CART;
+    const seen = contextsOf(this.engine, key).find((one) => one.client === client);
+    const known = seen?.versions[0]?.value;
+    const value = typeof known === 'string' ? known : FIRST_VALUES[client];
+    return { key, value, via: '', metadata: '', context: { is: 'own' } };
+  }
+
+  card(client: Client): CardState {
+    return cardOf(this.engine, client, this.draft(client));
+  }
+
+  get statement(): BoardStatement | undefined {
+    return narrateBoard(this.engine, this.keys);
+  }
+
+  /** The caption, with its nodes marked. */
+  get sentence(): string {
+    const note = this.#note;
+    if (note?.after === this.#latestAction && note.choices === this.#choices) return note.text;
+    const { statement } = this;
+    return statement ? boardSentence(this.engine.run, statement) : '';
+  }
+
+  /** What ends the lasting faults with one click. */
+  get remedy(): Remedy | undefined {
+    const { faults = [], now = 0 } = this.engine.run.snap ?? {};
+    const lasting = faults.filter((one) => lastsAt(one, now) && one.removed_ms === undefined);
+    const controls = new Set(lasting.map((one) => faultOf(one)?.undo));
+    const [control] = controls;
+    if (!control) return undefined;
+    const nodes = [...new Set(lasting.flatMap((one) => (one.kind === 'cut' ? [] : one.nodes)))];
+    if (controls.size > 1 || nodes.length > 1)
+      return { label: HEAL.label(), commands: HEAL.commands() };
+    return { label: control.label(listOf(nodes)), commands: control.commands(nodes) };
+  }
+
+  get #latestAction(): string {
+    const { receipts, run } = this.engine;
+    return `${receipts.length} ${run.actions.length}`;
+  }
+
+  // ── what the controls do ────────────────────────────────────────────────────────────────────
+
+  edit(client: Client, change: Partial<Draft>): void {
+    this.#pinDrafts();
+    const context = change.key === undefined ? {} : { context: { is: 'own' } as const };
+    this.#choices.drafts[client] = { ...this.draft(client), ...context, ...change };
+    this.engine.ui.changed();
+  }
+
+  /** A card begins with the selected key, and then keeps its own. */
+  #pinDrafts(): void {
+    const { drafts } = this.#choices;
+    drafts.Ann ??= this.draft('Ann');
+    drafts.Bob ??= this.draft('Bob');
+  }
+
+  showKey(key: string): void {
+    const { ui } = this.engine;
+    if (ui.selection.key) this.#pinDrafts();
+    ui.select({ key, tab: ui.selection.node < 0 ? 'key' : 'node' });
+  }
+
+  /** Opens a node beside the ring. -1 closes it. */
+  openNode(node: number): void {
+    const { ui } = this.engine;
+    ui.select({ node, tab: node < 0 ? 'key' : 'node' });
+    if (node >= 0) ui.emit('inspect');
+  }
+
+  setQuorum(name: 'r' | 'w', size: number): void {
+    this.#choices[name] = size;
+    this.#tell(quorumSentence(this.quorums));
+  }
+
+  toggleGossip(): void {
+    this.#choices.hidesGossip = this.showsGossip;
+    this.engine.ui.changed();
+  }
+
+  send(client: Client, verb: Verb): Promise<void> {
+    const draft = this.draft(client);
+    const { r, w } = this.quorums;
+    return this.#perform(async () => {
+      const request = requestOf(verb, draft, cardOf(this.engine, client, draft));
+      await this.engine.send({ ...request, client, quorum: verb === 'get' ? r : w });
+      this.showKey(request.key);
+      const merged = verb === 'merge' && { value: request.value };
+      if (verb !== 'get') this.edit(client, { context: { is: 'own' }, ...merged });
+    });
+  }
+
+  act(commands: readonly Command[]): Promise<void> {
+    return this.#perform(() => this.engine.act(commands));
+  }
+
+  addNode(): Promise<void> {
+    return this.#perform(async () => {
+      if (!this.canGrow) throw new Error(`The whiteboard has room for ${SMALL_RING} nodes.`);
+      const nodes = this.engine.run.snap?.ring.nodes ?? [];
+      const [via] = this.running;
+      if (!via) throw new Error('No running node can record the join. Restart one first.');
+      const name = freeName(nodes.map((node) => node.name));
+      const zone = nodes.at(-1)?.zone || undefined;
+      await this.engine.act([{ join: { name, via, zone } }]);
+    });
+  }
+
+  undo(): Promise<void> {
+    return this.#perform(async () => {
+      const { history, run } = this.engine;
+      const undone = await history?.undo();
+      if (undone) this.#tell(undoneSentence(run, undone));
+      if (!run.nodeName(this.engine.ui.selection.node)) this.openNode(-1);
+    });
+  }
+
+  reshape(shape: Shape): Promise<void> {
+    return this.#perform(async () => {
+      const { history, run } = this.engine;
+      const leftOut = await history?.reshape(shape);
+      if (leftOut) this.#tell(replayedSentence(run, shape, leftOut));
+    });
+  }
+
+  #tell(text: string): void {
+    this.#note = { text, after: this.#latestAction, choices: this.#choices };
+    this.engine.ui.changed();
+  }
+
+  /** Runs one action at a time, so that each sees the result of the last. It shows an error as the notice. */
+  #perform(work: () => Promise<void>): Promise<void> {
+    const { ui } = this.engine;
+    const perform = (): Promise<void> => {
+      ui.notice = '';
+      return work();
+    };
+    return this.#queue.push(perform).catch(ui.say);
+  }
+}

@@ -1,0 +1,145 @@
+/** The controls of the whole ring: its size and quorums, joins, partitions, gossip, time and Undo. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { tied } from '../../state/content/format';
+import type { BoardClock, Shape } from '../../state/whiteboard';
+import { markIcon } from '../../ui/marks';
+import { withDiscs } from '../../ui/node-tag';
+import { SMALL_RING } from '../../ui/tint';
+import type { Board } from './board';
+
+/** With more replicas, the buttons for R and W would not fit. */
+const N_MAX = 6;
+
+const upTo = (most: number): number[] => Array.from({ length: most }, (_, i) => i + 1);
+
+function shapeField(
+  board: Board,
+  label: string,
+  sizes: { now: number; most: number },
+  shapeOf: (size: number) => Shape,
+): TemplateResult {
+  const { now, most } = sizes;
+  if (!board.engine.history) return html`<span>${label} <b>${now}</b></span>`;
+  const choose = ({ target }: Event) =>
+    board.reshape(shapeOf(Number((target as HTMLSelectElement).value)));
+  const option = (size: number) =>
+    html`<option value=${size} .selected=${live(size === now)}>${size}</option>`;
+  return html`<label><span>${label}</span><select aria-label=${label} @change=${choose}
+    >${[...new Set([...upTo(most), now])].map(option)}</select></label>`;
+}
+
+function quorumField(board: Board, name: 'r' | 'w', meaning: string): TemplateResult {
+  const { quorums } = board;
+  const letter = name.toUpperCase();
+  const button = (size: number) => html`<button aria-label="${letter} = ${size}"
+    aria-pressed=${size === quorums[name]} @click=${() => board.setQuorum(name, size)}>${size}</button>`;
+  return html`<span class="board-quorum" role="group" aria-label=${meaning} title=${meaning}
+    ><span translate="no">${letter}</span><span class="seg">${upTo(quorums.n).map(button)}</span></span>`;
+}
+
+/** Closes the form, and returns the focus to the button that has opened it. */
+function closePartition({ engine: { ui } }: Board, { currentTarget }: Event): void {
+  const root = (currentTarget as Element).getRootNode() as ShadowRoot;
+  root.querySelector<HTMLElement>('.board-cut')?.focus();
+  ui.picked = null;
+  ui.changed();
+}
+
+function partitionForm(board: Board, side: Set<number>): TemplateResult {
+  const { run, ui } = board.engine;
+  const names = run.snap?.ring.nodes.map(({ name }) => name) ?? [];
+  const from = names.filter((_, node) => side.has(node));
+  const to = names.filter((_, node) => !side.has(node));
+  const toggle = (name: string) => {
+    const node = run.nodeIndex(name);
+    const flip = (): void => {
+      if (!side.delete(node)) side.add(node);
+      ui.changed();
+    };
+    return html`<button type="button" translate="no" aria-pressed=${side.has(node)} @click=${flip}
+      >${name}</button>`;
+  };
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    closePartition(board, event);
+    void board.act([{ cut: { from, to } }]);
+  };
+  return html`<form class="board-row" aria-label="Partition the network" @submit=${submit}>
+    <span>One side:</span><span class="seg">${board.members.slice(0, SMALL_RING).map(toggle)}</span>
+    <button class="go" ?disabled=${from.length === 0 || to.length === 0}>Partition</button>
+    <button type="button" class="quiet" @click=${(event: Event) => closePartition(board, event)}
+      >Cancel</button></form>`;
+}
+
+function settingsRow(board: Board): TemplateResult {
+  const { members, quorums, engine } = board;
+  const nMax = Math.min(N_MAX, members.length, engine.history?.nMax ?? 0);
+  return html`<div class="board-row">
+    ${shapeField(board, 'Nodes', { now: members.length, most: SMALL_RING }, (nodes) => ({ nodes }))}
+    ${shapeField(board, 'N', { now: quorums.n, most: nMax }, (n) => ({ n }))}
+    ${quorumField(board, 'r', 'Responses that a read waits for')}
+    ${quorumField(board, 'w', 'Acknowledgements that a write waits for')}</div>`;
+}
+
+/** The form for a partition takes the place of the settings, so that the ring keeps its size. */
+export function ringControls(board: Board): TemplateResult {
+  const { engine } = board;
+  const { ui } = engine;
+  const togglePartition = (): void => {
+    ui.picked = ui.picked ? null : new Set();
+    ui.changed();
+  };
+  return html`<div class="board-controls" role="group" aria-label="Ring">
+    <div class="board-row">
+      <button class="btn" @click=${() => board.addNode()}>Add a node</button>
+      <button class="btn board-cut" aria-expanded=${ui.picked !== null} @click=${togglePartition}
+        >Partition…</button>
+      <label class="check"><input type="checkbox" .checked=${live(board.showsGossip)}
+        @change=${() => board.toggleGossip()} />Show gossip ${markIcon('gossip')}</label>
+      <button class="quiet" data-once @click=${() => ui.guard(engine.startOver())}>Start over</button>
+    </div>
+    ${ui.picked ? partitionForm(board, ui.picked) : settingsRow(board)}</div>`;
+}
+
+export function togglePause({ engine: { clock, ui } }: Board): void {
+  if (clock.pace.is === 'paused') clock.play();
+  else ui.guard(clock.pause());
+}
+
+function paceText({ pace }: BoardClock): string {
+  if (pace.is === 'sped-up') return `Sped up ${pace.factor}×`;
+  return { paused: 'Paused', slowed: 'Slow motion', steady: '' }[pace.is];
+}
+
+/** The caption, and the buttons that control time. */
+export function footer(board: Board): TemplateResult {
+  const { run, ui, clock, history } = board.engine;
+  const { remedy } = board;
+  const isPaused = clock.pace.is === 'paused';
+  /** For a button that is about to go: Pause takes its focus. */
+  const leaving =
+    (act: () => Promise<void> | undefined) =>
+    ({ currentTarget }: Event): void => {
+      const bar = (currentTarget as Element).closest('.board-time');
+      bar?.querySelector<HTMLElement>('.board-pause')?.focus();
+      ui.guard(Promise.resolve(act()));
+    };
+  const skip = html`<button class="quiet" data-once @click=${leaving(() => clock.skip?.())}>Skip</button>`;
+  const canHop = isPaused && clock.hasHop;
+  return html`<section class="board-footer" aria-label="Caption and time">
+    <p class="board-caption" data-announce data-testid="caption"
+      ><span>${withDiscs(run, tied(board.sentence))}</span></p>
+    <div class="board-time" role="group" aria-label="Time">
+      <p class="board-pace"><span>${paceText(clock)}</span>
+        ${clock.pace.is === 'sped-up' && clock.skip ? skip : nothing}</p>
+      <div class="board-row">
+        ${remedy ? html`<button class="go" @click=${leaving(() => board.act(remedy.commands))}>${remedy.label}</button>` : nothing}
+        ${history ? html`<button class="btn" aria-disabled=${!history.canUndo} @click=${() => board.undo()}>Undo</button>` : nothing}
+        <button class="btn" aria-disabled=${!canHop} title="While paused: let the messages arrive"
+          @click=${() => canHop && ui.guard(clock.nextHop())}>Next hop</button>
+        <button class="btn board-pause" @click=${() => togglePause(board)}
+          >${isPaused ? 'Play' : 'Pause'}</button>
+      </div></div></section>`;
+}

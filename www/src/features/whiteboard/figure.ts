@@ -1,0 +1,146 @@
+/** The whiteboard's ring: the first minute's, with all keys named, gossip, and each node's suspicions. */
+
+import { nothing, svg } from 'lit';
+import { repeat } from 'lit/directives/repeat.js';
+import { isBackground, isRestoring } from '../../engine/frame';
+import { isOneSide, isolatedNodes } from '../../engine/members';
+import { EXCHANGE_MS } from '../../state/detection';
+import type { NodeCondition } from '../../state/faults';
+import { reused } from '../../state/same';
+import { GLYPHS } from '../../ui/glyphs';
+import { stateWord } from '../../ui/names';
+import { drawEdge } from '../../ui/ring/activity';
+import { type DetectionLayer, drawBadge } from '../../ui/ring/detection';
+import { RingFigure } from '../../ui/ring/figure';
+import { type Geometry, ontoCircle } from '../../ui/ring/geometry';
+import { faultActions, otherActions } from '../../ui/ring/node-actions';
+import type { Scene } from '../../ui/ring/scene';
+import type { NodeAction } from '../../ui/view';
+import type { Board } from './board';
+import { drawKeyNames } from './key-names';
+import { keyNameOf } from './versions';
+
+/** Gossip has arrows of its own, and of anti-entropy only the records matter. */
+const HIDDEN = [...GLYPHS.keys()].filter((kind) => isBackground(kind) && !isRestoring(kind));
+/** A mark has room for this many suspects. */
+const SUSPECTS_MAX = 3;
+const GOSSIP_OPACITY = 0.5;
+/** No client stands beside this ring, so it may take this much more of the stage's width. */
+const WIDENING = 1.1;
+
+function nodeActions(board: Board, node: string): NodeAction[] {
+  const { run, faults } = board.engine;
+  const { members } = board;
+  const ring = run.snap?.ring;
+  if (!ring) return [];
+  const index = run.nodeIndex(node);
+  const condition: NodeCondition = {
+    state: stateWord(run.frame.nodeState(index)),
+    others: ring.nodes.flatMap(({ name }) => (name === node ? [] : name)),
+    isIsolated: isolatedNodes(ring).includes(index),
+    isOneSide: isOneSide(ring, [index]),
+    isSlow: run.frame.nodeSlow(index) > 1,
+    hasShedding: run.settings.load_shedding,
+  };
+  const remove = { label: `Remove ${node}`, act: () => board.act([{ leave: { node } }]) };
+  const isRemovable = members.includes(node) && members.length > 1;
+  return [
+    ...faultActions(faults, node, condition, (commands) => board.act(commands)),
+    ...otherActions({ remove: isRemovable && { act: () => {}, submenu: () => [remove] } }),
+    { label: 'Look inside', act: () => board.openNode(index) },
+  ];
+}
+
+export class BoardFigure extends RingFigure {
+  #widened: Geometry | undefined;
+
+  constructor(
+    private readonly board: Board,
+    host: HTMLElement,
+  ) {
+    super(board.engine, host, (node) => nodeActions(board, node));
+  }
+
+  protected override get isOverview(): boolean {
+    return false;
+  }
+
+  protected override get standsAtTokens(): boolean {
+    return true;
+  }
+
+  protected override geometry(): Geometry {
+    const g = super.geometry();
+    if (!g.onCircle || !g.turns || g.phone) return g;
+    const wide = ontoCircle({ ...g, width: g.width * WIDENING }, g.turns);
+    this.#widened = reused(this.#widened, { ...wide, width: g.width });
+    return this.#widened;
+  }
+
+  protected override keyNames(): string[] {
+    return this.board.keys.filter((key) => this.board.engine.run.spots.has(key));
+  }
+
+  protected override sceneChanges(): Partial<Scene> {
+    const { rate, pace } = this.board.engine.clock;
+    return { rate, playing: pace.is !== 'paused', hidden: HIDDEN };
+  }
+
+  protected override choose(thing: SVGGElement): void {
+    const { ui } = this.board.engine;
+    const { key, node } = thing.dataset;
+    if (key !== undefined) this.board.showKey(key);
+    else if (!ui.picked) super.choose(thing);
+    else if (!ui.picked.delete(Number(node))) ui.picked.add(Number(node));
+    ui.changed();
+  }
+
+  protected override overlay(g: Geometry): DetectionLayer | undefined {
+    if (g.dots) return undefined;
+    const suspicions = this.#suspicions(g);
+    const boxes = suspicions.flatMap((one) => one.boxes);
+    const { run } = this.board.engine;
+    const keys = this.keyNames().map((key) => ({
+      name: keyNameOf(run, key),
+      angle: run.spots.get(key)?.angle ?? 0,
+    }));
+    const names = drawKeyNames(g, keys, boxes);
+    return {
+      boxes,
+      drawing: svg`<g class="detection">${this.board.showsGossip ? this.#gossip(g) : nothing}
+        <g class="board-names" aria-hidden="true">${names}</g>${suspicions.map((one) => one.drawing)}</g>`,
+    };
+  }
+
+  #gossip(g: Geometry): unknown {
+    const { run, exchanges } = this.board.engine;
+    const arrows = exchanges.flatMap(({ id, from, to, age_ms }) => {
+      const ends = { from: run.nodeIndex(from), to: run.nodeIndex(to) };
+      const opacity = GOSSIP_OPACITY * Math.max(0.2, 1 - age_ms / EXCHANGE_MS);
+      return ends.from < 0 || ends.to < 0 ? [] : { id, ...ends, opacity };
+    });
+    const isLost = (from: number, to: number): boolean =>
+      stateWord(run.frame.nodeState(to)) === 'crashed' ||
+      (run.snap?.ring.cuts ?? []).some(
+        (cut) =>
+          (cut.from.includes(from) && cut.to.includes(to)) ||
+          (!cut.one_way && cut.to.includes(from) && cut.from.includes(to)),
+      );
+    const arrow = ({ from, to, opacity }: (typeof arrows)[number]) =>
+      svg`<g class="board-exchange"
+        opacity=${opacity.toFixed(2)}>${drawEdge(g, from, to, isLost(from, to) ? 'blocked' : 'gossiped')}</g>`;
+    return svg`<g aria-hidden="true">${repeat(arrows, ({ id }) => id, arrow)}</g>`;
+  }
+
+  #suspicions(g: Geometry): DetectionLayer[] {
+    const { run } = this.board.engine;
+    const { members, running } = this.board;
+    return running.flatMap((node) => {
+      const suspected = run.snap?.state.nodes[node]?.suspects ?? [];
+      const suspects = members.filter((name) => suspected.includes(name));
+      if (suspects.length === 0) return [];
+      const badge = { is: 'suspicion', node, suspects } as const;
+      return drawBadge(g, run.nodeIndex(node), badge, SUSPECTS_MAX);
+    });
+  }
+}

@@ -1,0 +1,84 @@
+/** The open node: its values, clocks and hints, and its table of heartbeats. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import type { Version } from '../../engine/types';
+import { count, valueText } from '../../state/text';
+import type { KnownHeartbeat } from '../../state/whiteboard';
+import { markIcon } from '../../ui/marks';
+import { nodeTag } from '../../ui/node-tag';
+import { SMALL_RING } from '../../ui/tint';
+import type { Board } from './board';
+import { keyNameOf, versionList } from './versions';
+
+const COPIES_MAX = 12;
+
+export interface Inside {
+  name: string;
+  isRunning: boolean;
+  /** The hinted replicas come first, and then the keys of the table. */
+  copies: { key: string; versions: Version[]; hintFor?: string }[];
+  /** Empty unless the node runs. */
+  peers: { name: string; heartbeat?: KnownHeartbeat; isSuspected: boolean }[];
+}
+
+export function insideOf(board: Board): Inside | undefined {
+  const { run, ui } = board.engine;
+  const node = run.snap?.node;
+  if (!node || node.index !== ui.selection.node) return undefined;
+  const { keys } = board;
+  const rank = (key: string): number => (keys.includes(key) ? keys.indexOf(key) : keys.length);
+  const own = node.keys.map(({ key, versions }) => ({ key: valueText(key), versions }));
+  const hints = node.hints.map(({ key, versions, for: hintFor }) => ({
+    key: valueText(key),
+    versions,
+    hintFor,
+  }));
+  const isRunning = node.state === 'up';
+  const known = run.snap?.state.nodes[node.name]?.members ?? [];
+  const others = isRunning ? known.filter((name) => name !== node.name) : [];
+  const heartbeats = isRunning ? board.engine.heartbeats : undefined;
+  return {
+    name: node.name,
+    isRunning,
+    copies: [...hints, ...own.sort((one, other) => rank(one.key) - rank(other.key))],
+    peers: others.slice(0, SMALL_RING).map((name) => ({
+      name,
+      heartbeat: heartbeats?.get(name),
+      isSuspected: node.suspects.some((one) => one.node === name),
+    })),
+  };
+}
+
+export function insidePanel(board: Board): TemplateResult | typeof nothing {
+  const inside = insideOf(board);
+  if (!inside) return nothing;
+  const { run } = board.engine;
+  const { name, isRunning, copies, peers } = inside;
+  const close = ({ currentTarget }: Event): void => {
+    const column = (currentTarget as Element).closest('section')?.parentElement;
+    column?.querySelector<HTMLElement>('thead [aria-pressed=true]')?.focus();
+    board.openNode(-1);
+  };
+  const copy = ({ key, versions, hintFor }: Inside['copies'][number]) => html`<div>
+    <dt><span translate="no">${keyNameOf(run, key)}</span>
+      ${hintFor ? html`<em>${markIcon('hint')} hint for ${nodeTag(run, hintFor)}</em>` : nothing}</dt>
+    <dd>${versionList(run, versions)}</dd></div>`;
+  const others = copies.length - COPIES_MAX;
+  return html`<section class="board-panel board-inside" aria-label="Inside ${name}">
+    <div class="board-head"><h2>Inside ${nodeTag(run, name)}</h2>
+      <button class="quiet" @click=${close}>Close</button></div>
+    ${copies.length > 0 ? html`<dl>${copies.slice(0, COPIES_MAX).map(copy)}</dl>` : html`<p>It stores no key.</p>`}
+    ${others > 0 ? html`<p>It stores ${count(others, 'other key')}.</p>` : nothing}
+    ${isRunning ? nothing : html`<p>It is not running, so it has no heartbeats.</p>`}
+    ${peers.length > 0 ? heartbeatTable(board, peers) : nothing}</section>`;
+}
+
+function heartbeatTable({ engine: { run } }: Board, peers: Inside['peers']): TemplateResult {
+  const row = ({ name, heartbeat, isSuspected }: Inside['peers'][number]) => html`<tr>
+    <th scope="row">${nodeTag(run, name)} ${isSuspected ? html`<b>suspected</b>` : nothing}</th>
+    <td translate="no">${heartbeat?.number ?? '–'}</td>
+    <td translate="no">${heartbeat ? `${Math.floor(heartbeat.age_ms / 1000)} s` : '–'}</td></tr>`;
+  return html`<table class="board-heartbeats" aria-label="Heartbeats">
+    <thead><tr><th scope="col">node</th><th scope="col">heartbeat</th><th scope="col">age</th></tr></thead>
+    <tbody>${peers.map(row)}</tbody></table>`;
+}

@@ -1,0 +1,205 @@
+/**
+ * Paces the simulated whiteboard: idle time is real time, requests and repairs are slowed, and the
+ * wait for suspicions is sped up. It decides when things are drawn, and never what happens.
+ */
+
+import { lastsAt, ROUNDING_MS, startsClients } from '../../engine/actions';
+import { isBackground } from '../../engine/frame';
+import type { BeatView, LogEvent } from '../../engine/types';
+import type { App } from '../../state/app';
+import { isWhiteboard } from '../../state/layout';
+import { isOfWorkload } from '../../state/request-names';
+import { REAL_TIME } from '../../state/shop/scenario';
+import type { BoardClock, Pace } from '../../state/whiteboard';
+import { SMALL_RING } from '../../ui/tint';
+import { type Consequences, consequencesIn, type Flight } from './consequences';
+import { Lookup } from './lookup';
+
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback'>;
+
+const SPEED_UP = 3;
+/** Covers the failure detector's limit, with the time that a last heartbeat takes to spread. */
+const AHEAD_MS = 20_000;
+const RECENT_EVENTS = 100;
+const EVENTS_MAX = 20_000;
+/** The player's longest frame, in seconds. No frame may pass the start of a flight. */
+const FRAME_S = 0.25;
+/** A hop goes on for this share of its time, in which the receivers write to their disks. */
+const HOP_TAIL = 0.03;
+const RATE_MIN = 0.5;
+
+const lengthOf = ([sent_ms, end_ms]: Flight): number => end_ms - sent_ms;
+
+/** Returns the rate at which each of these flights takes at least a second. */
+const rateFor = (flights: readonly Flight[]): number =>
+  Math.min(REAL_TIME, Math.max(RATE_MIN, Math.min(...flights.map(lengthOf))));
+
+export class SimulatedClock implements BoardClock {
+  #pace: Pace = { is: 'steady' };
+  /** A speed that is chosen on the timeline applies until the next action. */
+  #isManual = false;
+  #isPacing = false;
+  readonly #consequences: Lookup<Consequences>;
+
+  constructor(private readonly app: Deps) {
+    const { ui, session, playback } = app;
+    this.#consequences = new Lookup(ui);
+    session.on('moved', this.#update);
+    ui.on('change', this.#update);
+    playback.on('rate', () => {
+      this.#isManual = true;
+    });
+    ui.on('opened', () => {
+      this.#isManual = false;
+    });
+  }
+
+  get pace(): Pace {
+    const { player, beats } = this.app.playback;
+    return player.playing && !beats.isPlaying ? this.#pace : { is: 'paused' };
+  }
+
+  get rate(): number {
+    const { player } = this.app.playback;
+    return player.temporaryRate ?? player.rate;
+  }
+
+  get hasHop(): boolean {
+    return this.#isRequestPending || this.#flights().length + this.#comingFlights().length > 0;
+  }
+
+  pause(): Promise<void> {
+    return this.app.playback.pause();
+  }
+
+  play(): void {
+    this.app.playback.play();
+  }
+
+  /** Keeps an action during a pause from starting the clock, and gives it an instant of its own. */
+  async beforeAction(): Promise<void> {
+    this.#isManual = false;
+    if (this.pace.is === 'paused') await this.pause();
+    await this.app.playback.advance(this.app.run.frame.now + ROUNDING_MS);
+  }
+
+  async nextHop(): Promise<void> {
+    const { playback } = this.app;
+    if (!playback.beats.isPlaying) await this.pause();
+    await playback.beats.next(() => this.#findHop());
+  }
+
+  async skip(): Promise<void> {
+    const end_ms = this.#endOfWait();
+    if (end_ms !== undefined) await this.app.playback.goTo(end_ms);
+  }
+
+  async #findHop(): Promise<BeatView | null> {
+    const { run, session } = this.app;
+    const inFlight = this.#flights();
+    const coming = this.#comingFlights();
+    const firstArrival = Math.min(...coming.map(([, end_ms]) => end_ms));
+    const flights =
+      inFlight.length > 0 ? inFlight : coming.filter(([sent_ms]) => sent_ms < firstArrival);
+    // Without a message to show, a request waits for its timeout.
+    if (flights.length === 0) return this.#isRequestPending ? session.ask('beat', {}) : null;
+    const to_ms = Math.max(...flights.map((flight) => flight[1] + lengthOf(flight) * HOP_TAIL));
+    const messages = flights.map(([sent_ms, end_ms]): [number, number] => [sent_ms, end_ms]);
+    return { from_ms: run.frame.now, to_ms, about: {}, text: '', events: [], messages };
+  }
+
+  #update = (): void => {
+    const { ui, playback } = this.app;
+    if (!isWhiteboard(this.app) || this.#isManual) {
+      if (this.#isPacing) playback.player.temporaryRate = null;
+      this.#isPacing = false;
+      this.#pace = { is: 'steady' };
+      return;
+    }
+    const { pace, rate } = this.#choose();
+    const isNew = pace.is !== this.#pace.is;
+    this.#isPacing = true;
+    this.#pace = pace;
+    playback.player.temporaryRate = rate;
+    if (isNew) ui.changed();
+  };
+
+  #choose(): { pace: Pace; rate: number } {
+    const { now } = this.app.run.frame;
+    const flights = this.#flights();
+    if (flights.length > 0) return { pace: { is: 'slowed' }, rate: rateFor(flights) };
+    const isWaiting = this.#endOfWait() !== undefined && !this.#isRequestPending;
+    let rate = isWaiting ? SPEED_UP * REAL_TIME : REAL_TIME;
+    for (const flight of this.#comingFlights()) {
+      rate = Math.min(rate, Math.max(rateFor([flight]), (flight[0] - now) / FRAME_S));
+    }
+    if (isWaiting) return { pace: { is: 'sped-up', factor: SPEED_UP }, rate };
+    return { pace: { is: rate < REAL_TIME ? 'slowed' : 'steady' }, rate };
+  }
+
+  get #isRequestPending(): boolean {
+    const ops = this.app.run.snap?.ops ?? [];
+    return ops.some(({ id, outcome }) => outcome === 'pending' && !isOfWorkload(id));
+  }
+
+  /** Under a workload some request is always in flight, and a look ahead is expensive. */
+  get #isBusy(): boolean {
+    const { actions, frame } = this.app.run;
+    return actions.some((one) => startsClients(one) && lastsAt(one, frame.now));
+  }
+
+  /** Returns the messages in flight that are worth slowing down for. */
+  #flights(): Flight[] {
+    const { frame } = this.app.run;
+    if (this.#isBusy && !this.#isRequestPending) return [];
+    const flights: Flight[] = [];
+    for (let i = 0; i < frame.messages; i++) {
+      if (!isBackground(frame.kind(i)) && !frame.isHeld(i))
+        flights.push([frame.sent(i), frame.arrives(i)]);
+    }
+    for (let i = 0; i < frame.lost; i++) {
+      if (!isBackground(frame.lostKind(i))) flights.push([frame.lostSent(i), frame.lostDied(i)]);
+    }
+    return flights.filter((flight) => flight[1] > frame.now && lengthOf(flight) > 0);
+  }
+
+  /** At real time, a message could leave and arrive between two frames. */
+  #comingFlights(): Flight[] {
+    const { now } = this.app.run.frame;
+    return this.#lookAhead()?.flights.filter(([, end_ms]) => end_ms > now) ?? [];
+  }
+
+  /** Returns when the wait for suspicions ends, if the latest action is a fault that has one. */
+  #endOfWait(): number | undefined {
+    const { actions, snap, frame } = this.app.run;
+    const action = actions.at(-1);
+    const request = snap?.ops[0];
+    if (!action?.fault || (request && request.started_ms > action.from_ms)) return undefined;
+    const end_ms = this.#lookAhead()?.suspected_ms;
+    return end_ms !== undefined && end_ms > frame.now ? end_ms + ROUNDING_MS : undefined;
+  }
+
+  /** Looks ahead once after each action and each rewind. */
+  #lookAhead(): Consequences | undefined {
+    const { run, session } = this.app;
+    const { actions, snap, frame, epoch, kept } = run;
+    if (!snap || frame.nodes > SMALL_RING || this.#isBusy) return undefined;
+    const acted_ms = Math.max(
+      actions.at(-1)?.from_ms ?? -Infinity,
+      snap.ops[0]?.started_ms ?? -Infinity,
+    );
+    const to_ms = Math.min(frame.until, acted_ms + AHEAD_MS);
+    if (frame.now >= to_ms) return undefined;
+    const look = async (): Promise<Consequences> => {
+      // The causes of the coming events lie a little in the past.
+      const first = Math.max(0, frame.nextEvent - RECENT_EVENTS);
+      const questions = [
+        ['seek', to_ms],
+        ['events', first, EVENTS_MAX],
+      ] as const;
+      const [, events] = await session.ask('peek', { from_ms: frame.now, questions });
+      return consequencesIn(events as LogEvent[]);
+    };
+    return this.#consequences.get(`${epoch} ${kept.length} ${acted_ms}`, look);
+  }
+}

@@ -1,0 +1,170 @@
+/** The whiteboard's engine, on the simulator. */
+
+import { type Command, changesMembership, ROUNDING_MS } from '../../engine/actions';
+import { replicasIn } from '../../engine/members';
+import type { Question, Snapshot } from '../../engine/protocol';
+import type { GossipTrace, KeyView, OpKind, Ring } from '../../engine/types';
+import type { App } from '../../state/app';
+import { WHITEBOARD } from '../../state/content/subject';
+import { EXCHANGE_MS } from '../../state/detection';
+import { ALL_FAULTS } from '../../state/faults';
+import { isWhiteboard } from '../../state/layout';
+import { isOfWorkload } from '../../state/request-names';
+import type {
+  BoardEngine,
+  BoardExchange,
+  BoardRequest,
+  KnownHeartbeat,
+  Receipt,
+} from '../../state/whiteboard';
+import { actionsSoFar } from '../../state/whiteboard-runs';
+import { SMALL_RING } from '../../ui/tint';
+import { Lookup } from './lookup';
+import { SimulatedClock } from './simulated-clock';
+import { SimulatedHistory } from './simulated-history';
+
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past'>;
+
+/** While time passes, the table of heartbeats is read once in this time. */
+const HEARTBEATS_MS = 1000;
+const KINDS: readonly OpKind[] = ['put', 'get', 'delete'];
+
+const questionName = (key: string): string => `key ${key}`;
+
+export class SimulatedBoard implements BoardEngine {
+  readonly faults = ALL_FAULTS;
+  readonly clock: SimulatedClock;
+  readonly history: SimulatedHistory;
+  readonly #heartbeats: Lookup<Map<string, KnownHeartbeat>>;
+  readonly #formerReplicas: Lookup<Map<string, string[]>>;
+  #watched: readonly string[] = [];
+  #receipts: { snap: Snapshot | null; all: Receipt[] } = { snap: null, all: [] };
+
+  constructor(private readonly app: Deps) {
+    const { ui } = app;
+    this.clock = new SimulatedClock(app);
+    this.history = new SimulatedHistory(app);
+    this.#heartbeats = new Lookup(ui);
+    this.#formerReplicas = new Lookup(ui);
+    const { questions } = ui;
+    ui.questions = () => ({ ...questions(), ...(isWhiteboard(app) && this.#questions()) });
+  }
+
+  get run(): App['run'] {
+    return this.app.run;
+  }
+
+  get ui(): App['ui'] {
+    return this.app.ui;
+  }
+
+  watch(keys: readonly string[]): void {
+    const isKnown = keys.every((key) => this.#watched.includes(key));
+    this.#watched = keys;
+    this.ui.wanted = [...keys];
+    if (!isKnown) void this.app.session.pull();
+  }
+
+  #questions(): Record<string, Question> {
+    return Object.fromEntries(this.#watched.map((key) => [questionName(key), ['key', key]]));
+  }
+
+  viewOf(key: string): KeyView | undefined {
+    const { snap } = this.run;
+    if (snap?.key?.key === key) return snap.key;
+    return (snap?.answers as Record<string, KeyView> | undefined)?.[questionName(key)];
+  }
+
+  get receipts(): readonly Receipt[] {
+    const { snap } = this.run;
+    if (snap && snap !== this.#receipts.snap) {
+      const recent = snap.ops.filter(({ id }) => !isOfWorkload(id));
+      this.#receipts = { snap, all: [...recent, ...this.#olderReceipts(snap)] };
+    }
+    return this.#receipts.all;
+  }
+
+  /** A snapshot describes only the newest requests. The script has the clients of the others. */
+  #olderReceipts({ ops, state }: Snapshot): Receipt[] {
+    if (Object.keys(state.ops).length <= ops.length && !state.load) return [];
+    const recent = new Set(ops.map(({ id }) => id));
+    return (actionsSoFar(this.run) as Command[]).toReversed().flatMap((entry) =>
+      KINDS.flatMap((kind) => {
+        const id = entry[kind]?.as;
+        const op = id && !recent.has(id) && state.ops[id];
+        if (!op) return [];
+        const { key, outcome, versions = [] } = op;
+        return { id, client: entry[kind]?.client ?? undefined, kind, key, outcome, versions };
+      }),
+    );
+  }
+
+  get exchanges(): BoardExchange[] {
+    const { marks, frame } = this.run;
+    return marks
+      .slice(marks.findLastIndex(({ at_ms }) => frame.now - at_ms >= EXCHANGE_MS) + 1)
+      .filter(({ kind }) => kind === 'gossip')
+      .map(({ id, node = -1, peer = -1, at_ms }) => ({
+        id,
+        from: this.run.nodeName(node),
+        to: this.run.nodeName(peer),
+        age_ms: frame.now - at_ms,
+      }));
+  }
+
+  get heartbeats(): ReadonlyMap<string, KnownHeartbeat> | undefined {
+    const { snap, epoch } = this.run;
+    if (!snap?.node || snap.ring.nodes.length > SMALL_RING) return undefined;
+    const { now, node, ring, actions } = snap;
+    const moment = this.clock.pace.is === 'paused' ? now : Math.floor(now / HEARTBEATS_MS);
+    const read = () => this.#readHeartbeats(ring, node.index, now);
+    return this.#heartbeats.get(`${epoch} ${node.index} ${actions.length}`, read, moment);
+  }
+
+  /** A trace of the gossip about a node begins with the heartbeat that each node has of it. */
+  async #readHeartbeats(ring: Ring, node: number, to_ms: number) {
+    const { session } = this.app;
+    const table = new Map<string, KnownHeartbeat>();
+    for (const { name, index } of ring.nodes) {
+      const start = ['traceGossip', index, to_ms] as const;
+      let progress = await session.ask('replay', { slot: 'gossip', start, to_ms });
+      while (progress.result === undefined)
+        progress = await session.ask('replay', { slot: 'gossip', to_ms });
+      const events = (progress.result as GossipTrace | null)?.events ?? [];
+      const news = events.findLast((one) => one.node === node && one.kind === 'heartbeat');
+      if (news?.heartbeat.incarnation)
+        table.set(name, { ...news.heartbeat, age_ms: to_ms - news.at_ms });
+    }
+    return table;
+  }
+
+  get formerReplicas(): ReadonlyMap<string, readonly string[]> | undefined {
+    const change = this.run.actions.findLast(changesMembership);
+    if (!change) return undefined;
+    const keys = this.#watched;
+    const from_ms = Math.max(0, change.from_ms - ROUNDING_MS / 10);
+    const read = async (): Promise<Map<string, string[]>> => {
+      const views = keys.map((key) => ['key', key] as const);
+      const questions = [['seek', from_ms], ['ring'], ...views] as const;
+      const [, ring, ...answers] = await this.app.session.ask('peek', { from_ms, questions });
+      return new Map(
+        (answers as KeyView[]).map((view) => [view.key, replicasIn(ring as Ring, view)]),
+      );
+    };
+    return this.#formerReplicas.get(JSON.stringify([this.run.epoch, from_ms, keys]), read);
+  }
+
+  send({ kind, quorum, ...request }: BoardRequest): Promise<void> {
+    return this.act([{ [kind]: { ...request, [kind === 'get' ? 'r' : 'w']: quorum } }]);
+  }
+
+  async act([first, ...further]: readonly Command[]): Promise<void> {
+    if (!first) return;
+    await this.clock.beforeAction();
+    await this.app.actions.command(first, further, 'visitor');
+  }
+
+  startOver(): Promise<void> {
+    return this.ui.go({ subject: WHITEBOARD, isFresh: true });
+  }
+}

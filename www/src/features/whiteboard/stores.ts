@@ -1,0 +1,91 @@
+/** Who stores what: the table of keys and nodes. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { repeat } from 'lit/directives/repeat.js';
+import { markIcon } from '../../ui/marks';
+import { nodeTag } from '../../ui/node-tag';
+import { type CopyStatement, copyStatements } from '../../ui/ring/label-statements';
+import { sign } from '../../ui/sign';
+import { SMALL_RING } from '../../ui/tint';
+import type { Board } from './board';
+import { keyNameOf } from './versions';
+
+/** The marks of this many nodes fit beside a key's name. */
+const NARROW_MAX = 7;
+
+const ICONS = {
+  current: markIcon('running'),
+  stale: markIcon('stale'),
+  siblings: markIcon('siblings'),
+  deleted: sign('tomb'),
+  hint: markIcon('hint'),
+  /** A replica that stores nothing of the key. */
+  empty: markIcon('beyond'),
+};
+
+export type Cell = keyof typeof ICONS;
+
+export interface Stores {
+  nodes: string[];
+  /** A row has no cell for a node that neither stores its key, nor should. */
+  rows: { key: string; cells: Map<string, Cell> }[];
+}
+
+/** The ring's cards make the same statements, so the two cannot disagree. */
+function cellOf({ role, state, versions }: CopyStatement): Cell | undefined {
+  if (role.is === 'hint') return 'hint';
+  if (state === 'unknown') return undefined;
+  if (state === 'missing') return role.is === 'replica' ? 'empty' : undefined;
+  if (state === 'stale') return 'stale';
+  if (state === 'concurrent') return 'siblings';
+  return versions.every(({ deleted }) => deleted) ? 'deleted' : 'current';
+}
+
+export function storesOf(board: Board): Stores {
+  const { run } = board.engine;
+  const rows = board.keys.map((key) => {
+    const view = board.engine.viewOf(key);
+    const cells = new Map<string, Cell>();
+    for (const copy of view ? copyStatements(run, view) : []) {
+      const cell = cellOf(copy);
+      if (cell) cells.set(run.nodeName(copy.node), cell);
+    }
+    return { key, cells };
+  });
+  const members = new Set(board.members);
+  const isShown = (name: string): boolean =>
+    (members.size <= SMALL_RING && members.has(name)) || rows.some(({ cells }) => cells.has(name));
+  const names = run.snap?.ring.nodes.map(({ name }) => name) ?? [];
+  return { nodes: names.filter(isShown), rows };
+}
+
+export function storesTable(board: Board): TemplateResult {
+  const { run, ui } = board.engine;
+  const { nodes, rows } = storesOf(board);
+  const heading = (name: string) => {
+    const index = run.nodeIndex(name);
+    const isOpen = ui.selection.node === index;
+    const isDown = run.snap?.state.nodes[name]?.state === 'crashed';
+    return html`<th scope="col"><button aria-pressed=${isOpen} aria-label="Inside ${name}"
+      @click=${() => board.openNode(isOpen ? -1 : index)}
+      >${nodeTag(run, name)}${isDown ? markIcon('down') : nothing}</button></th>`;
+  };
+  const cell = (state?: Cell) =>
+    html`<td>${state ? html`${ICONS[state]}<span class="unseen">${state}</span>` : nothing}</td>`;
+  const row = ({ key, cells }: Stores['rows'][number]) => {
+    const isSelected = key === ui.selection.key;
+    return html`<tr class=${isSelected ? 'is-selected' : ''} @click=${() => board.showKey(key)}>
+      <th scope="row"><button translate="no" aria-pressed=${isSelected}>${keyNameOf(run, key)}</button></th>
+      ${nodes.map((name) => cell(cells.get(name)))}</tr>`;
+  };
+  const used = new Set(rows.flatMap(({ cells }) => [...cells.values()]));
+  const legend = (Object.keys(ICONS) as Cell[]).filter((state) => used.has(state));
+  return html`<section class="board-panel">
+    <h2 id="board-stores">Who stores what</h2>
+    <div class="board-scroll"><table aria-labelledby="board-stores"
+        class="board-stores ${nodes.length > NARROW_MAX ? 'is-wide' : ''}" .style=${`--nodes:${nodes.length}`}>
+      <thead><tr><th scope="col"><span class="unseen">Key</span></th>${nodes.map(heading)}</tr></thead>
+      <tbody>${repeat(rows, ({ key }) => key, row)}</tbody></table></div>
+    <ul class="board-legend" aria-hidden="true"
+      >${legend.map((state) => html`<li>${ICONS[state]} ${state}</li>`)}</ul></section>`;
+}

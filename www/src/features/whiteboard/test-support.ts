@@ -1,0 +1,45 @@
+/** For unit tests: a whiteboard on the real simulator, without rendering. */
+
+import { isWhiteboard } from '../../state/layout';
+import { plainText } from '../../state/node-marks';
+import { openApp } from '../../state/test-engine';
+import { startWhiteboard } from '../../state/whiteboard-runs';
+import { Board } from './board';
+import type { Client, Draft, Verb } from './clients';
+import { insideOf } from './inside';
+import { SimulatedBoard } from './simulated';
+
+export async function openBoard() {
+  const app = await openApp();
+  const { run, ui, session, playback } = app;
+  const background: Promise<unknown>[] = [];
+  ui.guard = (work) => void background.push(work);
+  const engine = new SimulatedBoard(app);
+  const board = new Board(engine);
+  ui.on('change', () => isWhiteboard(app) && board.update());
+  ui.adjust({ subject: { kind: 'whiteboard' } });
+  await startWhiteboard(app);
+
+  /** Reads what a rendering would, until the engine has answered all that this asks. */
+  const settle = async (): Promise<void> => {
+    do {
+      await Promise.all(background.splice(0));
+      await session.pull();
+      void [board.statement, insideOf(board), engine.clock.hasHop];
+    } while (background.length > 0);
+  };
+  const wait = async (ms: number): Promise<void> => {
+    await playback.goTo(run.frame.now + ms);
+    await settle();
+  };
+  /** Fills in a card, presses one of its buttons, and lets the request end. */
+  const send = async (client: Client, verb: Verb, draft: Partial<Draft> = {}, ms = 3000) => {
+    board.edit(client, draft);
+    await board.send(client, verb);
+    await wait(ms);
+  };
+  await wait(1000);
+  return { app, engine, board, settle, wait, send, caption: () => plainText(board.sentence) };
+}
+
+export type OpenBoard = Awaited<ReturnType<typeof openBoard>>;

@@ -1,0 +1,98 @@
+/**
+ * All that the whiteboard needs of an engine. The cards, the table, the open node and the sentences
+ * use nothing else, so they work on any ring that implements it. Nodes are given by their names.
+ */
+
+import type { Command } from '../engine/actions';
+import type { Heartbeat, KeyView, OpKind, OpView } from '../engine/types';
+import type { Fault } from './faults';
+import type { RunView } from './run-store';
+import type { UiState } from './ui-state';
+
+export interface BoardRequest {
+  client: string;
+  kind: OpKind;
+  key: string;
+  via: string;
+  /** R for a get, and otherwise W. */
+  quorum: number;
+  value?: string;
+  metadata?: Record<string, string>;
+  /** The id of the earlier request whose versions a write supersedes. */
+  context?: string;
+}
+
+/** What a client remembers of a request, however old that is. */
+export type Receipt = Pick<OpView, 'id' | 'client' | 'kind' | 'key' | 'outcome' | 'versions'>;
+
+/** One node has begun a gossip exchange with another. */
+export interface BoardExchange {
+  id: number;
+  from: string;
+  to: string;
+  age_ms: number;
+}
+
+/** The newest heartbeat that one node has of another. */
+export interface KnownHeartbeat extends Heartbeat {
+  age_ms: number;
+}
+
+export type Pace =
+  | { is: 'paused' | 'steady' | 'slowed' }
+  /** The wait for suspicions. */
+  | { is: 'sped-up'; factor: number };
+
+export interface BoardClock {
+  readonly pace: Pace;
+  /** The run's milliseconds that pass in one second on the screen. */
+  readonly rate: number;
+  /** Whether `nextHop` has anything to show. */
+  readonly hasHop: boolean;
+  pause(): Promise<void>;
+  play(): void;
+  /** Lets the messages in flight arrive, and leaves the clock paused. */
+  nextHop(): Promise<void>;
+  /** Goes to the end of a wait that is sped up. */
+  skip?(): Promise<void>;
+}
+
+export type Shape = { n: number } | { nodes: number };
+
+/** Needs a run that can be replayed. */
+export interface BoardHistory {
+  readonly canUndo: boolean;
+  /** The largest N that `reshape` accepts. */
+  readonly nMax: number;
+  /** Deletes the last action or change of shape, and returns it. */
+  undo(): Promise<Command | Shape | undefined>;
+  /** Replays the actions on another ring. Returns those that it had to leave out. */
+  reshape(shape: Shape): Promise<Command[]>;
+}
+
+export interface BoardEngine {
+  /** The store from which the ring is drawn. Its snapshot has the selected key and node. */
+  readonly run: RunView;
+  readonly ui: UiState;
+  readonly clock: BoardClock;
+  readonly history?: BoardHistory;
+  /** The faults that a node's menu offers. */
+  readonly faults: readonly Fault[];
+  /** The clients' requests, newest first. */
+  readonly receipts: readonly Receipt[];
+  /** The exchanges of about the last round of gossip. */
+  readonly exchanges: readonly BoardExchange[];
+  /** The selected node's table of heartbeats, by node. Absent until it is known. */
+  readonly heartbeats: ReadonlyMap<string, KnownHeartbeat> | undefined;
+  /** The replicas of the watched keys before the latest join or removal. Absent until they are known. */
+  readonly formerReplicas: ReadonlyMap<string, readonly string[]> | undefined;
+  /** Names the keys that `viewOf` is to know. */
+  watch(keys: readonly string[]): void;
+  /** Returns a watched key's copies at the time of the snapshot, once they are known. */
+  viewOf(key: string): KeyView | undefined;
+  /** Resolves once the request has begun. */
+  send(request: BoardRequest): Promise<void>;
+  /** Begins or ends faults, or adds or removes a node. */
+  act(commands: readonly Command[]): Promise<void>;
+  startOver(): Promise<void>;
+}
