@@ -40,7 +40,9 @@ export class LiveHeader {
 
   template(screen: ScreenName | 'story'): TemplateResult {
     const { ring, host, toggleKeys } = this.options;
-    const places = html`${placeLink(host, 'course', 'Course')} ${placeLink(host, 'explore', 'Explore')}
+    const places = html`${placeLink(host, 'course', 'Course')}
+      ${placeLink(host, 'whiteboard', 'Whiteboard', 'quiet to-whiteboard')}
+      ${placeLink(host, 'explore', 'Explore')}
       <span class="quiet" aria-current="page">Live ring</span>`;
     if (ring.room) {
       const middle = html`<p><span>${this.#note('cart')}</span></p>`;
