@@ -2,26 +2,29 @@
 
 import { plural } from '../../shared/prose.ts';
 import { markedAccountOf } from '../account/account';
-import { type Copies, quoted } from '../account/copies';
+import type { Copies } from '../account/copies';
 import { clientOf, requestText, subjectOf } from '../account/outcome';
 import type { Command } from '../engine/actions';
-import type { OpView } from '../engine/types';
+import type { OpView, Value } from '../engine/types';
 import { listOf } from '../state/name-lists';
 import { markNode, nodeList, withVerb } from '../state/node-marks';
 import type { RunView } from '../state/run-store';
-import { count, shortened } from '../state/text';
+import { count, shortened, valueText } from '../state/text';
 import type { Shape } from '../state/whiteboard';
 import type { BoardStatement, KeyHint, KeyMove } from './whiteboard';
 
 type Of<Is extends BoardStatement['is']> = Extract<BoardStatement, { is: Is }>;
 type Names = Pick<RunView, 'keyName'>;
 
-const KEY_CHARS_MAX = 24;
+const TEXT_CHARS_MAX = 24;
 /** More moves than these are told without their nodes. */
 const DETAILED_MOVES_MAX = 3;
 const LEFT_OUT_MAX = 3;
 
-const keyText = (names: Names, key: string): string => shortened(names.keyName(key), KEY_CHARS_MAX);
+const keyText = (names: Names, key: string): string =>
+  shortened(names.keyName(key), TEXT_CHARS_MAX);
+
+export const quoted = (value?: Value): string => `“${shortened(valueText(value), TEXT_CHARS_MAX)}”`;
 
 const keyList = (names: Names, keys: readonly string[]): string =>
   listOf([...new Set(keys)].map((key) => keyText(names, key)));

@@ -3,7 +3,7 @@
  * `whiteboard-words.ts` puts it into words.
  */
 
-import { type Copies, copiesOf, includes } from '../account/copies';
+import { type Copies, copiesOf } from '../account/copies';
 import { type Facts, factsOf } from '../account/facts';
 import { INSTANT_MS, lastsAt, ROUNDING_MS } from '../engine/actions';
 import { nodeHitBy, replicasIn } from '../engine/members';
@@ -12,6 +12,7 @@ import type { KeyView, LogEvent, LostWrite, OpView, RunAction } from '../engine/
 import { acknowledgementsOf } from '../state/acknowledgements';
 import { isInFlight } from '../state/in-flight';
 import { isOfWorkload } from '../state/request-names';
+import { includes } from '../state/versions';
 import type { BoardEngine } from '../state/whiteboard';
 
 /** A hinted replica of a key, and the node that holds or held it. */
@@ -154,7 +155,7 @@ class Narrator {
 
   #saved(request: OpView, view: KeyView, facts: Facts): BoardStatement {
     const isReplicating = this.#isInFlight(request, this.snap.now + ROUNDING_MS);
-    const isAlive = request.versions.some((one) => includes(facts, view.alive, one));
+    const isAlive = request.versions.some((one) => includes(view.alive, one));
     if (!isAlive) return { is: 'account', facts };
     const context = this.engine.receipts.find(({ id }) => id === request.context);
     return {
@@ -213,7 +214,7 @@ class Narrator {
 
   #recovery(from_ms: number, node?: string): BoardStatement {
     const { run } = this.engine;
-    const { state, faults, now } = this.snap;
+    const { state, faults = [], now } = this.snap;
     const isBack = (name: string): boolean => (node ? name === node : this.#isUp(name));
     const running = Object.entries(state.nodes).filter(([name]) => this.#isUp(name));
     const deliveries = this.#eventsSince('hint-delivered', from_ms);
@@ -248,7 +249,7 @@ class Narrator {
   }
 
   get #hasOtherKeys(): boolean {
-    return Object.values(this.snap.state.nodes).some(({ keys }) =>
+    return Object.values(this.snap.state.nodes).some(({ keys = {} }) =>
       Object.keys(keys).some((key) => !this.keys.includes(key)),
     );
   }

@@ -2,9 +2,9 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { quoted } from '../../account/copies';
 import { hasLeft } from '../../engine/members';
 import type { OpKind, Version } from '../../engine/types';
+import { quoted } from '../../narrator/whiteboard-words';
 import { shortened } from '../../state/text';
 import type { Receipt } from '../../state/whiteboard';
 import { type Mark, markIcon } from '../../ui/marks';

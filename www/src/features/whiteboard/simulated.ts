@@ -86,12 +86,12 @@ export class SimulatedBoard implements BoardEngine {
 
   /** A snapshot describes only the newest requests. The script has the clients of the others. */
   #olderReceipts({ ops, state }: Snapshot): Receipt[] {
-    if (Object.keys(state.ops).length <= ops.length && !state.load) return [];
+    if (Object.keys(state.ops ?? {}).length <= ops.length && !state.load) return [];
     const recent = new Set(ops.map(({ id }) => id));
     return (actionsSoFar(this.run) as Command[]).toReversed().flatMap((entry) =>
       KINDS.flatMap((kind) => {
         const id = entry[kind]?.as;
-        const op = id && !recent.has(id) && state.ops[id];
+        const op = id && !recent.has(id) && state.ops?.[id];
         if (!op) return [];
         const { key, outcome, versions = [] } = op;
         return { id, client: entry[kind]?.client ?? undefined, kind, key, outcome, versions };
@@ -130,7 +130,8 @@ export class SimulatedBoard implements BoardEngine {
       let progress = await session.ask('replay', { slot: 'gossip', start, to_ms });
       while (progress.result === undefined)
         progress = await session.ask('replay', { slot: 'gossip', to_ms });
-      const events = (progress.result as GossipTrace | null)?.events ?? [];
+      const entries = (progress.result as GossipTrace | null)?.entries ?? [];
+      const events = entries.filter((entry) => 'heartbeat' in entry);
       const news = events.findLast((one) => one.node === node && one.kind === 'heartbeat');
       if (news?.heartbeat.incarnation)
         table.set(name, { ...news.heartbeat, age_ms: to_ms - news.at_ms });
