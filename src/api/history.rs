@@ -36,6 +36,8 @@ api! {
         pub resent: Option<HistoryMoment>,
         /// What a write carried, or a read returned. Null stands for no value.
         pub values: Vec<Option<String>>,
+        /// The ids of the versions that a write has made, or a read returned.
+        pub versions: Vec<String>,
         /// The nodes whose responses formed a read's quorum.
         pub replicas: Vec<HistoryResponse>,
         pub violation: Option<HistoryViolation>,

@@ -3,7 +3,7 @@
 use std::cmp::Reverse;
 use std::ops::Range;
 
-use crate::api::{Outcome, history as api};
+use crate::api::{Outcome, history as api, id_text};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::map::Map;
@@ -133,6 +133,7 @@ fn request(
         end: request.end.map(moment),
         resent: request.resent.map(moment),
         values: labels(&request.values),
+        versions: request.versions.iter().copied().map(id_text).collect(),
         replicas: request.replicas.iter().map(response).collect(),
         violation: violation.map(|violation| api::HistoryViolation {
             text: violation.sentence(requests),

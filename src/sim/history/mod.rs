@@ -63,6 +63,8 @@ pub(crate) struct Request {
     pub is_stale: bool,
     /// What a write carried, or what a read returned.
     pub values: SmallVec<[Value; 1]>,
+    /// The ids of the versions that a write has made, or that a read returned.
+    pub versions: SmallVec<[u64; 1]>,
     /// The replicas whose responses formed the quorum of a read.
     pub replicas: SmallVec<[NodeId; 3]>,
 }
@@ -122,6 +124,10 @@ impl Request {
             (_, Some(bytes)) => [Value::of_bytes(bytes)].into(),
             (_, None) => [Value::Empty].into(),
         };
+        let versions = match op.kind {
+            OpKind::Get => op.versions.iter().map(|version| version.id()).collect(),
+            _ => op.made().collect(),
+        };
         let responses = op.acknowledged.iter().map(|response| response.replica.node);
         let quorum = if op.kind == OpKind::Get && outcome == Outcome::Ok { op.need } else { 0 };
         Request {
@@ -134,6 +140,7 @@ impl Request {
             resent: None,
             is_stale: op.is_stale,
             values,
+            versions,
             replicas: responses.take(quorum as usize).collect(),
         }
     }
@@ -148,9 +155,13 @@ impl Request {
         if self.end.is_none_or(|end| end.event < next) {
             return self.clone();
         }
-        let values = if self.kind == OpKind::Get { SmallVec::new() } else { self.values.clone() };
         let (outcome, replicas) = (Outcome::Pending, SmallVec::new());
-        Request { outcome, end: None, is_stale: false, values, replicas, ..self.clone() }
+        let mut pending = Request { outcome, end: None, is_stale: false, replicas, ..self.clone() };
+        if self.kind == OpKind::Get {
+            pending.values.clear();
+            pending.versions.clear();
+        }
+        pending
     }
 }
 

@@ -33,6 +33,7 @@ fn history(text: &str) -> Vec<Request> {
             resent: more.first().and_then(|word| stamp(word)),
             is_stale: more == ["stale"],
             values: values.split('+').map(value).collect(),
+            versions: SmallVec::new(),
             replicas: SmallVec::new(),
         }
     };

@@ -15,6 +15,7 @@ const request = (
   kind: 'put',
   outcome: 'ok',
   values: ['v'],
+  versions: [],
   replicas: [],
   violation: null,
   resent: null,

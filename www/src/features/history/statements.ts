@@ -36,7 +36,7 @@ export function uncertaintyOf(write: HistoryRequest): UncertainWrite | undefined
 }
 
 /**
- * Returns the uncertain write to explain: the selected one, or one whose value the selected read
+ * Returns the uncertain write to explain: the selected one, or one whose version the selected read
  * returned. Otherwise it is the latest, unless a violation is being explained.
  */
 export function writeToExplain(
@@ -46,7 +46,6 @@ export function writeToExplain(
   const all = requests.flatMap((request) => uncertaintyOf(request) ?? []);
   if (selected && selected.kind !== 'get') return uncertaintyOf(selected);
   const wasReturned = ({ write }: UncertainWrite): boolean =>
-    write.start.event < (selected?.end?.event ?? 0) &&
-    write.values.some((value) => selected?.values.includes(value));
+    write.versions.some((id) => selected?.versions.includes(id));
   return all.findLast(wasReturned) ?? (selected?.violation ? undefined : all.at(-1));
 }
