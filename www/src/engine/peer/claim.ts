@@ -22,9 +22,6 @@ const RETRY_MS = 200;
 const patienceOf = (locks: Locks): number =>
   locks.kind === 'lease' ? 2 * RELOAD_MS + 5000 : RELOAD_MS;
 
-/** The reason with which a worker stops when it loses its journal lock. */
-export const CLAIM_LOST = 'Another tab has taken over this node.';
-
 /** The node that a link asks for belongs to another tab. */
 export class RunningElsewhere extends Error {
   readonly node: string;

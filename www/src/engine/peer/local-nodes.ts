@@ -4,15 +4,7 @@ import type { RingSettings } from '../../../shared/generated/api';
 import { areSame } from '../../../shared/ring-settings';
 import { inTurns, type NodeZones } from '../../../shared/zones';
 import type { RingLink } from '../link';
-import {
-  CLAIM_LOST,
-  claimNew,
-  claimNode,
-  exclusively,
-  type Identity,
-  identify,
-  isClaimed,
-} from './claim';
+import { claimNew, claimNode, exclusively, type Identity, identify, isClaimed } from './claim';
 import { type Locks, locksFor } from './locks';
 import type { NodeOptions } from './messages';
 import { letters, tabNames } from './names';
@@ -265,19 +257,25 @@ export class LocalNodes {
     const formerMembers = isWhole ? [...this.journals] : undefined;
     const zones = this.#zones.read();
     const zone = options.zone ?? zones.get(name);
-    const supervisor = new Supervisor(
+    const isCurrent = (): boolean => this.supervisor(name) === supervisor;
+    const claimLost = (): void => {
+      if (!isCurrent()) return;
+      this.#stop(name);
+      this.lost.add(name);
+    };
+    const supervisor: Supervisor = new Supervisor(
       { config: this.settings, ...options, formerMembers, zone, zones, link: this.#link, name },
       {
         log: (line) => this.#events.warn(`${name}: ${line}.`),
         failed: (reason) => this.#failed(name, reason),
+        claimLost,
       },
       this.#queue,
     );
     this.#nodes.set(name, { supervisor, release: claim.release, settings: this.settings, zone });
     const wasLost = this.lost.delete(name);
     this.#store.keep();
-    const isCurrent = (): boolean => this.supervisor(name) === supervisor;
-    void claim.lost.then(() => isCurrent() && this.#failed(name, CLAIM_LOST));
+    void claim.lost.then(claimLost);
     try {
       await supervisor.start();
     } catch (error) {
@@ -293,11 +291,9 @@ export class LocalNodes {
 
   #failed(name: string, reason: string): void {
     this.#stop(name);
-    if (reason === CLAIM_LOST) this.lost.add(name);
-    else if (!this.#isStopped) {
-      this.failed.add(name);
-      this.#events.warn(`${name} has stopped: ${reason}`);
-    }
+    if (this.#isStopped) return;
+    this.failed.add(name);
+    this.#events.warn(`${name} has stopped: ${reason}`);
   }
 
   #stop(name: string): void {

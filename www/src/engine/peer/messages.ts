@@ -78,6 +78,8 @@ export type WorkerEvent =
   | { event: 'linked' }
   | { event: 'hold-broken'; reason: HoldBreak }
   | { event: 'log'; line: string }
+  /** Another tab has taken the journal lock, so the worker has to be terminated. */
+  | { event: 'claim-lost' }
   /** The node cannot go on, and its worker has to be terminated. */
   | { event: 'fatal'; reason: string };
 

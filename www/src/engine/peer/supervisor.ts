@@ -20,6 +20,8 @@ export interface SupervisorEvents {
   log(line: string): void;
   /** The node has stopped for good, or could not be restarted. */
   failed(reason: string): void;
+  /** Another tab has taken over the node's journal. The listener must stop the supervisor. */
+  claimLost?(): void;
 }
 
 /** A node without a worker is down, or about to have one. */
@@ -129,6 +131,7 @@ export class Supervisor {
     if (event.event === 'log') this.#events.log(event.line);
     else if (event.event === 'linked') this.#turn?.onLinked();
     else if (event.event === 'hold-broken') this.#hold?.onBreak(event.reason);
+    else if (event.event === 'claim-lost') this.#events.claimLost?.();
     else if (event.event === 'fatal') this.#fail(event.reason);
     else if (event.state.killed) {
       this.#terminate();

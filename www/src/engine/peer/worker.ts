@@ -8,10 +8,17 @@ import { StoppableClock } from '../../../shared/host/clock';
 import type { Journal as HostJournal } from '../../../shared/host/peerhost';
 import type { RingLink } from '../link';
 import { trapText, unstartedText } from '../trap';
-import { CLAIM_LOST, claimJournal } from './claim';
+import { claimJournal } from './claim';
 import { hasOpfs, type Journal, type Journals, journals } from './journal';
 import { type Claim, locksFor } from './locks';
-import type { Listing, Started, WorkerCall, WorkerCalls, WorkerMessage } from './messages';
+import type {
+  Listing,
+  Started,
+  WorkerCall,
+  WorkerCalls,
+  WorkerEvent,
+  WorkerMessage,
+} from './messages';
 import { inWords, unlistedText } from './refused';
 import { startNode, type WorkerNode } from './worker-node';
 
@@ -31,9 +38,10 @@ console.error = (...args: unknown[]) => {
   consoleError(...args);
 };
 
-function fail(reason: string): void {
+/** Stops the node, and tells the page why. */
+function fail(event: WorkerEvent): void {
   void node?.host.stop().catch(() => undefined);
-  send({ event: 'fatal', reason });
+  send(event);
 }
 
 async function start(options: WorkerCalls['start']['in']): Promise<Started> {
@@ -47,7 +55,7 @@ async function start(options: WorkerCalls['start']['in']): Promise<Started> {
     journal,
     clock,
     defer: nextTask(),
-    onTrap: (error) => fail(trapText(error as Error, panic, memory)),
+    onTrap: (error) => fail({ event: 'fatal', reason: trapText(error as Error, panic, memory) }),
     send,
   });
   return { id: node.host.id, ...kinds };
@@ -66,7 +74,7 @@ async function openJournal(
 ): Promise<Omit<Started, 'id'> & { journal: HostJournal }> {
   const [locks, store] = [locksFor(link), await journals(link.without)];
   const claim = await claimJournal(link.ring, name, locks);
-  void claim.lost.then(() => fail(CLAIM_LOST));
+  void claim.lost.then(() => fail({ event: 'claim-lost' }));
   const journal = hostJournal(store, link.ring, name, claim);
   return { journal, storage: store.kind, lock: locks.kind };
 }
@@ -93,7 +101,10 @@ function hostJournal(store: Journals, ring: string, name: string, claim: Claim):
       open?.close();
       open = undefined;
       // Opening the journal would lock out the tab that has taken the node over.
-      if (!(await claim.confirm())) throw new Error(CLAIM_LOST);
+      if (!(await claim.confirm())) {
+        fail({ event: 'claim-lost' });
+        throw new Error('Another tab has taken over this node.');
+      }
       open = await store.open(ring, name).catch((error: Error) => {
         throw new Error(`the journal cannot be read, and was not changed: ${error.message}`);
       });
