@@ -68,6 +68,8 @@ export interface Report extends FaultStatus {
 export interface ClientResponse {
   outcome: Exclude<Outcome, 'pending'>;
   error?: string;
+  /** Set if the node has refused the request because it was killed. */
+  isKilled?: boolean;
   context?: string;
   versions: Version[];
   receipt?: Receipt;

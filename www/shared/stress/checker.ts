@@ -63,10 +63,8 @@ export interface Failure {
 /** Counts the writes that were not acknowledged by their reason, the most frequent first. */
 export function failuresOf(writes: readonly Write[]): Failure[] {
   const failures = new Map<string, Failure>();
-  for (const { outcome, error = 'no reason given' } of writes) {
+  for (const { outcome, error: reason = 'no reason given' } of writes) {
     if (outcome !== 'failed' && outcome !== 'unknown') continue;
-    // A countdown would make a reason of each second.
-    const reason = error.replace(/, and restarts by itself in \d+ s$/, '');
     const failure = failures.get(outcome + reason) ?? { outcome, reason, count: 0 };
     failures.set(outcome + reason, { ...failure, count: failure.count + 1 });
   }

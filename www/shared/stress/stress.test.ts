@@ -48,12 +48,9 @@ test('latencies count acknowledged writes, and availability those that were due'
   });
 });
 
-test('failures are counted by outcome and reason, without a countdown', () => {
-  const killed = (s: number) => ({
-    outcome: 'failed',
-    error: `killed, and restarts by itself in ${s} s`,
-  });
-  const given = [{ outcome: 'unknown', error: 'killed' }, killed(9), {}, killed(10)];
+test('failures are counted by outcome and reason', () => {
+  const killed = { outcome: 'failed', error: 'killed' };
+  const given = [{ outcome: 'unknown', error: 'killed' }, killed, {}, killed];
   expect(failuresOf(given.map((fields, i) => write(i, fields)))).toEqual([
     { outcome: 'failed', reason: 'killed', count: 2 },
     { outcome: 'unknown', reason: 'killed', count: 1 },
@@ -277,6 +274,21 @@ test('writes are due only until the test is stopped', async () => {
   setTimeout(time.abort, 450);
   await time.finish(runClients(ring, PLAN, history, time));
   expect([history.writes.length, history.notSent]).toEqual([3, 9]);
+});
+
+test('a killed node’s refusals have one reason, although each has its countdown', async () => {
+  const time = virtualTime();
+  let seconds = 9;
+  const ring = ringWith({}, () => ({
+    outcome: 'refused',
+    isKilled: true,
+    error: `${seconds--} s`,
+  }));
+  const writes: Write[] = [];
+  await time.finish(runClients(ring, { ...PLAN, durationMs: 100 }, { writes, notSent: 0 }, time));
+  expect(failuresOf(writes)).toEqual([
+    { outcome: 'failed', reason: 'the node was killed', count: 3 },
+  ]);
 });
 
 test('a write whose read fails is not sent', async () => {

@@ -1,6 +1,7 @@
 /** Clients that add distinct numbers to a set, as in Jepsen's test of Riak. They never retry. */
 
 import type { Version } from '../generated/api.ts';
+import type { ClientResponse } from '../observer/protocol.ts';
 import { Rng } from '../rng.ts';
 import { type History, numbersIn, type Write } from './history.ts';
 import type { Member, StressRing } from './ring.ts';
@@ -66,6 +67,10 @@ export async function runClients(
 
 const OUTCOMES = { ok: 'acknowledged', refused: 'failed', timeout: 'unknown' } as const;
 
+/** A killed node's own error has a countdown, which would make a reason of each second. */
+const errorOf = ({ error, isKilled }: ClientResponse): string | undefined =>
+  isKilled ? 'the node was killed' : error;
+
 /** Reads the set, merges its siblings, and writes it back with the new number. */
 async function add(
   ring: StressRing,
@@ -73,12 +78,13 @@ async function add(
   { key, number }: Write,
 ): Promise<Partial<Write>> {
   const read = await ring.request(member, { op: 'get', key, trustsFallbacks: true });
-  if (read.outcome !== 'ok') return { outcome: 'failed', error: read.error };
+  if (read.outcome !== 'ok') return { outcome: 'failed', error: errorOf(read) };
   const sets = setsIn(read.versions);
   const value = JSON.stringify([...new Set(sets.flat()), number]);
   const sentAt = Date.now();
   const put = { op: 'put', key, value, context: read.context, withReceipt: true } as const;
-  const { outcome, error, receipt } = await ring.request(member, put);
+  const response = await ring.request(member, put);
+  const { outcome, receipt } = response;
   const parents = sets.flatMap((set) => set.slice(-1));
-  return { outcome: OUTCOMES[outcome], error, receipt, parents, sentAt };
+  return { outcome: OUTCOMES[outcome], error: errorOf(response), receipt, parents, sentAt };
 }
