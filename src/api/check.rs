@@ -110,15 +110,6 @@ api! {
         pub value: String,
         pub client: Option<String>,
         pub context: String,
-        /// Distinguishes it from another write of the same value, if the versioning allows that.
-        pub clock: Option<String>,
-    }
-
-    /// What a client was shown of a version.
-    #[derive(serde::Deserialize)]
-    pub struct ShownVersion {
-        pub value: String,
-        pub clock: String,
     }
 
     /// The page's writes that no longer exist, as in a `HealthReport`.

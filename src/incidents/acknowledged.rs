@@ -3,7 +3,7 @@
 use std::borrow::Borrow;
 
 use super::losses::{Evidence, Losses};
-use crate::api::check::{PageWrite, ShownVersion, WriteFate};
+use crate::api::check::{PageWrite, WriteFate};
 use crate::base::blob::Key;
 use crate::base::time::Instant;
 use crate::data::version::Version;
@@ -13,7 +13,8 @@ const WRITES_PER_KEY_MAX: usize = 8;
 
 #[derive(Clone, Debug)]
 pub struct Write {
-    id: u32,
+    /// The id of its version, as its acknowledgement gave it.
+    pub id: String,
     pub put: PageWrite,
     pub version: Version,
     pub acknowledged_at: Instant,
@@ -21,14 +22,6 @@ pub struct Write {
     is_read: bool,
     /// Whether another put of this page is concurrent with it.
     has_rival: bool,
-}
-
-impl Write {
-    fn is_among(&self, versions: &[ShownVersion]) -> bool {
-        let PageWrite { value, clock, .. } = &self.put;
-        let has_clock = |it: &ShownVersion| clock.as_ref().is_none_or(|own| *own == it.clock);
-        versions.iter().any(|it| it.value == *value && has_clock(it))
-    }
 }
 
 impl Borrow<Version> for Write {
@@ -50,7 +43,6 @@ pub struct Risks {
 pub struct AcknowledgedWrites {
     /// In the order of their keys' latest writes.
     by_key: Vec<(String, Vec<Write>)>,
-    count: u32,
     pub losses: Losses<Write>,
 }
 
@@ -59,36 +51,37 @@ impl AcknowledgedWrites {
         self.by_key.iter().flat_map(|(_, writes)| writes)
     }
 
-    /// Returns the writes of a key that are still stored, that a read lacks, and that no put has read.
-    pub fn unseen(&self, key: &str, found: &[ShownVersion]) -> Vec<&PageWrite> {
-        let unseen =
-            self.all().filter(|it| it.put.key == key && !it.is_read && !it.is_among(found));
-        unseen.map(|write| &write.put).collect()
+    /// Returns the writes of a key that are still stored, and that no put has read.
+    pub fn unread(&self, key: &str) -> impl Iterator<Item = &Write> {
+        self.all().filter(move |it| it.put.key == key && !it.is_read)
     }
 
-    /// Notes a put of a client that has read `seen`. Returns the ids of the writes among those.
-    pub fn on_put(&mut self, key: &str, seen: &[ShownVersion]) -> Vec<u32> {
-        let mut read = Vec::new();
+    /// Notes a put of a client that has read the versions with the ids `seen`.
+    pub fn on_put(&mut self, key: &str, seen: &[String]) {
         for write in self.of_key(key).into_iter().flatten() {
-            if write.is_among(seen) {
+            if seen.contains(&write.id) {
                 write.is_read = true;
-                read.push(write.id);
             } else {
                 write.has_rival = true;
             }
         }
-        read
     }
 
-    /// `read` is the result of [`Self::on_put`].
-    pub fn on_acknowledged(&mut self, put: PageWrite, version: Version, read: &[u32], at: Instant) {
+    /// Follows the version that a put has made, in place of those that its client had `seen`.
+    pub fn on_acknowledged(
+        &mut self,
+        put: PageWrite,
+        id: String,
+        version: Version,
+        seen: &[String],
+        at: Instant,
+    ) {
         let key = put.key.clone();
         let mut writes = self.remove(&key);
-        writes.retain(|write| !read.contains(&write.id));
+        writes.retain(|write| !seen.contains(&write.id));
         writes.truncate(WRITES_PER_KEY_MAX - 1);
         writes.iter_mut().for_each(|rival| rival.has_rival = true);
-        self.count = self.count.wrapping_add(1);
-        let (id, has_rival) = (self.count, !writes.is_empty());
+        let has_rival = !writes.is_empty();
         writes.push(Write { id, put, version, acknowledged_at: at, is_read: false, has_rival });
         if self.by_key.len() == KEYS_MAX {
             self.by_key.remove(0);
@@ -131,33 +124,33 @@ mod tests {
     use super::*;
     use crate::data::version::Content;
 
-    /// Returns the values that count as lost if a check finds the same fate for all writes.
+    /// Returns the ids that count as lost if a check finds the same fate for all writes.
     fn lost(fate: WriteFate, may_be_destroyed: bool, may_be_discarded: bool) -> String {
         let mut writes = AcknowledgedWrites::default();
-        for (key, value) in [("ann", "milk"), ("ann", "eggs"), ("bob", "tea")] {
-            let read = writes.on_put(key, &[]);
-            let (key, value) = (key.into(), value.into());
-            let put = PageWrite { key, value, client: None, context: String::new(), clock: None };
+        for (key, id) in [("ann", "a1"), ("ann", "a2"), ("bob", "b1")] {
+            writes.on_put(key, &[]);
+            let (key, value) = (key.into(), "milk".into());
+            let put = PageWrite { key, value, client: None, context: String::new() };
             let version = Version::new(Default::default(), Content::default().into());
-            writes.on_acknowledged(put, version, &read, Instant::ZERO);
+            writes.on_acknowledged(put, id.into(), version, &[], Instant::ZERO);
         }
         let mut checked = Vec::from_iter(writes.all().cloned());
         // This put reaches the replicas during the check, but its acknowledgement is lost.
-        writes.on_put("ann", &[ShownVersion { value: "eggs".into(), clock: String::new() }]);
+        writes.on_put("ann", &["a2".into()]);
         let risks = Risks { may_be_destroyed, may_be_discarded };
         checked.retain(|write| writes.on_fate(write, fate, risks, Instant::ZERO));
-        Vec::from_iter(checked.into_iter().map(|write| write.put.value)).join(" ")
+        Vec::from_iter(checked.into_iter().map(|write| write.id)).join(" ")
     }
 
     #[test]
     fn a_superseded_write_is_discarded_only_if_it_had_a_rival_and_no_put_had_read_it() {
-        assert_eq!(lost(WriteFate::Superseded, false, true), "milk");
+        assert_eq!(lost(WriteFate::Superseded, false, true), "a1");
         assert_eq!(lost(WriteFate::Superseded, true, false), "");
     }
 
     #[test]
     fn a_missing_write_is_destroyed_only_if_a_disk_was_lost() {
-        assert_eq!(lost(WriteFate::Missing, true, false), "milk eggs tea");
+        assert_eq!(lost(WriteFate::Missing, true, false), "a1 a2 b1");
         assert_eq!(lost(WriteFate::Missing, false, true), "");
         assert_eq!(lost(WriteFate::Offline, true, true), "");
     }

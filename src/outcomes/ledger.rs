@@ -21,7 +21,7 @@ pub struct Response {
     pub side: Option<usize>,
     pub versioning: Versioning,
     pub context: Clock,
-    /// The name and the value of each version that a read has returned, or a write has made.
+    /// The id and the value of each version that a read has returned, or a write has made.
     pub versions: Vec<(String, String)>,
 }
 
@@ -113,7 +113,7 @@ impl Ledger {
         let is_stale = !lacks.is_empty();
         let outcome = RequestOutcome::of_read(is_stale, versions.len());
         self.trend.add(began + latency, is_stale && !is_after_loss);
-        *read = history.merge(versions.iter().map(|(name, it)| (name.clone(), it.as_bytes())));
+        *read = history.merge(versions.iter().map(|(id, it)| (id.clone(), it.as_bytes())));
         let items = if is_behind { Vec::new() } else { history.take_returned(read, began) };
         self.anomalies.items_returned += items.len() as u64;
         let values = || versions.iter().map(|(_, value)| value.as_bytes());
@@ -127,10 +127,10 @@ impl Ledger {
         let Response { began, latency, side, versioning, context, versions } = response;
         let Cart { due, history, read } = &mut self.carts[cart];
         let mut content = Content::default();
-        for (name, value) in versions {
+        for (id, value) in versions {
             content.value = value.as_bytes().into();
             let edit = history.edit(read, value.as_bytes());
-            history.on_version(name, &edit);
+            history.on_version(id, &edit);
             history.on_acknowledged(&edit, began + latency);
         }
         let new = Version::new(context, content.into());

@@ -10,11 +10,6 @@ import { withVisit } from './visit.mjs';
 
 beforeAll(loadModule);
 
-const idOf = ({ clock, value } = {}) => JSON.stringify([clock, value]);
-
-/** A node numbers another's actors as it meets them, so one's `C~2` may be another's `C`. */
-const withoutActorNumbers = (id) => id.replaceAll(/~\d+/g, '');
-
 /** Returns those of a key's writes that some journal has. */
 function stored({ machines }, key, writes) {
   if (writes.length === 0) return [];
@@ -22,7 +17,7 @@ function stored({ machines }, key, writes) {
     const peer = new Peer(JSON.stringify({ ...RING, name }), disk.bytes);
     const versions = peer.report([key], 0, '').named[0].copies.flatMap(({ versions }) => versions);
     peer.free();
-    return versions.map(({ version }) => idOf(version));
+    return versions.map(({ version }) => version.id);
   });
   return writes.filter(({ id }) => ids.includes(id));
 }
@@ -37,27 +32,22 @@ function record({ ring, world }, isLastWriteWins) {
     const isOk = response?.outcome === 'ok';
     if (op === 'put') {
       const [made] = response?.versions ?? [];
-      const write = { value, isOk, id: idOf(made), clock: JSON.stringify(made?.clock) };
+      const write = { value, isOk, id: made?.id };
       write.past = new Set([write, ...cart.read]);
       cart.writes.push(write);
       return { is: isOk ? 'writes.acknowledged' : 'writes.failed' };
     }
     if (!isOk) return { is: 'reads.failed' };
     const writeOf = (version) =>
-      cart.writes.find(({ id }) => id === idOf(version)) ??
-      cart.writes.findLast(
-        ({ id }) => withoutActorNumbers(id) === withoutActorNumbers(idOf(version)),
-      ) ??
+      cart.writes.find(({ id }) => id === version.id) ??
       cart.writes.findLast((write) => write.value === version.value);
     cart.read = response.versions.flatMap((version) => [...writeOf(version).past]);
     const { length } = response.versions;
     const unseen = cart.writes.filter((write) => write.isOk && !cart.read.includes(write));
     // A discarded write counts as lost instead, but the page finds that out by polling.
     const kept = isLastWriteWins ? stored(world, key, unseen) : unseen;
-    const listed = ring.ledger.unseen(key, []);
-    const missed = unseen.filter(
-      (it) => kept.includes(it) || listed.some(({ clock }) => clock === it.clock),
-    );
+    const listed = ring.observer.unreadWrites(key);
+    const missed = unseen.filter((it) => kept.includes(it) || listed.includes(it.id));
     const isLate = kept.length === 0;
     if (missed.length > 0) return { is: length ? 'reads.stale' : 'reads.missing', missed, isLate };
     return { is: length > 1 ? 'reads.siblings' : 'reads.current', missed };
@@ -167,7 +157,7 @@ test.each(RINGS)('the counts equal the ledger (%s, %o)', (hosts, changes, expect
       12_000,
     );
     const later = check(faultAt).outcomes;
-    expect(later.writes_lost).toBeGreaterThanOrEqual(ring.ledger.losses.lost.length);
+    expect(later.writes_lost).toBeGreaterThanOrEqual(ring.losses.lost.length);
     expect(later.reads_after_loss).toBeGreaterThan(0);
   });
 });
@@ -192,3 +182,24 @@ test('the counts restart at a disk loss, although the worker has reported it whi
     expect(erased).toEqual(['C']);
     expect(report.outcomes.from_ms).toBeGreaterThanOrEqual(faultAt);
   }));
+
+test('a discarded write is known by its id, although its rival has the same value', () => {
+  const settings = { ...DEFAULT_SETTINGS, versioning: 'last-write-wins' };
+  return withVisit({ seed: 1, hosts: 'worker', settings }, async ({ ring, world }) => {
+    const put = async (client, metadata) => {
+      const [{ id, name }] = ring.members;
+      const request = { kind: 'put', key: 'list', value: 'milk', metadata, via: name, client };
+      const { op } = ring.client.send(request, (it) => ring.reports.call(id, 'request', it));
+      await world.scheduler.pass(6_000);
+      return op.versions[0].id;
+    };
+    const first = await put('Ann');
+    const second = await put('Bob');
+    const third = await put('Eve', { source: 'phone' });
+    expect(ring.losses.discarded).toMatchObject([
+      { id: first, client: 'Ann' },
+      { id: second, client: 'Bob' },
+    ]);
+    expect(ring.observer.unreadWrites('list')).toEqual([third]);
+  });
+});

@@ -89,9 +89,10 @@ export async function expectNothingLost(one) {
   await world.scheduler.pass(6_000);
   await shown(one, 'No shoppers are running');
   const stores = world.machines.map((it) => fromJournal(it, (peer) => peer.state().keys));
-  const due = ring.situation.report.keys.flatMap(({ key }) => ring.ledger.unseen(key, []));
-  const holders = ({ key, value }) =>
-    stores.filter((it) => it[key]?.some((v) => v.value === value));
+  const due = ring.situation.report.keys.flatMap(({ key }) =>
+    ring.observer.unreadWrites(key).map((id) => ({ key, id })),
+  );
+  const holders = ({ key, id }) => stores.filter((it) => it[key]?.some((v) => v.id === id));
   expect(due.length).toBeGreaterThan(100);
   expect(due.filter((write) => holders(write).length < 3)).toEqual([]);
 }

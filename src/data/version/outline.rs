@@ -15,11 +15,15 @@ impl Content {
     }
 }
 
+impl Version {
+    pub(crate) fn outline(&self) -> Version {
+        Version::made_by(self.dot, self.clock.clone(), self.content.outline().into())
+    }
+}
+
 impl Siblings {
     pub(crate) fn outline(&self) -> Record {
-        let outline =
-            |it: &Version| Version::made_by(it.dot, it.clock.clone(), it.content.outline().into());
-        let versions = self.versions.iter().map(outline).collect();
+        let versions = self.versions.iter().map(Version::outline).collect();
         let mut record = Siblings { versions, ..self.clone() };
         record.sum_up();
         record.into()

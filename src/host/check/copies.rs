@@ -89,11 +89,11 @@ impl Copies {
     /// Returns what has become of a write, unless no node knows of it.
     pub fn fate_of(&self, write: &Version) -> Option<WriteFate> {
         let knows = |record: &&Record| record.versioning().has_seen(&record.clock(), write);
-        let has_value =
-            |record: &Record| record.versions().iter().any(|it| it.content == write.content);
+        let is_write = |it: &Version| it.dot == write.dot && it.content == write.content;
+        let has_write = |record: &Record| record.versions().iter().any(is_write);
         let mut knowing = self.required.iter().filter(knows).peekable();
         knowing.peek()?;
-        Some(if knowing.any(has_value) { WriteFate::Stored } else { WriteFate::Superseded })
+        Some(if knowing.any(has_write) { WriteFate::Stored } else { WriteFate::Superseded })
     }
 }
 

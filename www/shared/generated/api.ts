@@ -778,6 +778,10 @@ export interface HistoryRequest {
      */
     values: (string | null)[];
     /**
+     * The ids of the versions that a write has made, or a read returned.
+     */
+    versions: string[];
+    /**
      * The nodes whose responses formed a read's quorum.
      */
     replicas: HistoryResponse[];
@@ -1675,10 +1679,6 @@ export interface PageWrite {
     value: string;
     client: string | null;
     context: string;
-    /**
-     * Distinguishes it from another write of the same value, if the versioning allows that.
-     */
-    clock: string | null;
 }
 
 export interface PagedKey {
@@ -2586,14 +2586,6 @@ export interface ShopSettings {
     carts: number;
     requests_per_second: number;
     away?: number;
-}
-
-/**
- * What a client was shown of a version.
- */
-export interface ShownVersion {
-    value: string;
-    clock: string;
 }
 
 /**

@@ -13,6 +13,7 @@ import type {
   FaultChange,
   FaultHistory,
   KeyReport,
+  PageLosses,
   ReportedView,
   RunAction,
 } from '../engine/types';
@@ -39,7 +40,6 @@ import { LiveDetection } from './observing/detection';
 import { Follower } from './observing/follower';
 import { LiveHealth } from './observing/health';
 import { IDLE_MINUTES, IdleLimit } from './observing/idle-limit';
-import { Ledger } from './observing/ledger';
 import { type Member, membersOf, withPresumptions } from './observing/members';
 import { LiveOutcomes } from './observing/outcomes';
 import { RecoveryReplay } from './observing/recovery-replay';
@@ -70,10 +70,9 @@ export class LiveRing extends Emitter<'reported'> {
   readonly run = new RunStore();
   readonly ui = new UiState(true);
   readonly outcomes: LiveOutcomes = new LiveOutcomes(this);
-  readonly ledger: Ledger = new Ledger(this);
-  readonly client = new Client(this.ledger);
-  readonly shoppers = new Shoppers({
-    ledger: this.ledger,
+  readonly client: Client = new Client(this);
+  readonly shoppers: Shoppers = new Shoppers({
+    observer: () => this.observer,
     connect: (cart) => connectVisit(this.reports, this.members, cart, this.zones.homes),
     onResponse: (request, ...response) =>
       this.sample.onVerdict(request.tag, this.outcomes.onResponse(request, ...response)),
@@ -123,6 +122,8 @@ export class LiveRing extends Emitter<'reported'> {
   unfinishedStart: StartCounts | undefined;
   /** The observer's latest answer to which faults have happened. */
   faults: FaultHistory = { actions: [], incidents: [], fault_ms: 0, former_members_ms: 0 };
+  /** The page's lost writes, as of the latest health check. */
+  losses: PageLosses = { lost: [], discarded: [] };
   /** The view whose settings the observer has. */
   #view: ReportedView | null = null;
   /** The key that is drawn. While the nodes are asked about another, the picture waits. */
@@ -366,7 +367,7 @@ export class LiveRing extends Emitter<'reported'> {
       listsKeys: () => this.isShop,
       isHeld: () => this.holding !== undefined,
       onLost: (writes) => {
-        this.ledger.losses = this.observer.losses();
+        this.losses = this.observer.losses();
         for (const { key, value } of writes)
           if (CART_KEYS.includes(key)) this.outcomes.examples.onLoss(key, value);
       },

@@ -62,7 +62,7 @@ export function liveKeyRing(ring: LiveRing, commands: Commands): KeyRing {
         {
           versioning: (reports?.view?.settings.versioning ?? 'dotted') as Versioning,
           requests: explainable(client.requests, run.snap.key),
-          lost: ring.ledger.losses.lost,
+          lost: ring.losses.lost,
           unreported: silent.map(({ name }) => name),
         },
       );

@@ -133,8 +133,8 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
       ? { name: ownName, isLeaving: own?.node?.membership === 'leaving' }
       : undefined,
     isAdding: ring.members.length > 0 && commands.isAdding,
-    discarded: ring.ledger.losses.discarded.findLast(({ key }) => key === CART),
-    lost: ring.ledger.losses.lost,
+    discarded: ring.losses.discarded.findLast(({ key }) => key === CART),
+    lost: ring.losses.lost,
     leavers: leaversOf(ring),
     awaitedLeaver: reports ? awaitedLeaverOf(reports, ring.members) : undefined,
     departure: ring.departure,

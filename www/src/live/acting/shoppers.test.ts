@@ -8,7 +8,6 @@ test('an exception in a visit is reported, and its cart is visited again', async
   onTestFinished(() => void vi.useRealTimers().unstubAllGlobals());
   const errors = [];
   const shoppers = new Shoppers({
-    ledger: { unseen: () => [] },
     connect: () => async () => ({ outcome: 'ok', versions: [] }),
     onResponse({ key }) {
       throw key;

@@ -1,10 +1,10 @@
 /** Clients that keep a live ring busy, as the shoppers of Explore do. */
 
+import type { RingObserver } from '../../../pkg/dynamo_peer.js';
 import { type ClientRequest, type ClientResponse, newTag } from '../../../shared/observer/protocol';
-import type { PageWrite, RunAction } from '../../engine/types';
+import type { RunAction } from '../../engine/types';
 import { awayOf, SHOP } from '../../state/shop/scenario';
 import { CARTS, cartKey } from '../observing/carts';
-import type { Ledger } from '../observing/ledger';
 import { Throttle } from './throttle';
 
 export interface Send {
@@ -14,7 +14,7 @@ export interface Send {
 }
 
 export interface ShoppersOptions {
-  ledger: Ledger;
+  observer(): RingObserver;
   /** Chooses a node for a visit to a cart. The result sends a request to it. */
   connect(cart: number): Send;
   /** `isChange` says that the request belongs to a visit that means to change its cart. */
@@ -23,7 +23,6 @@ export interface ShoppersOptions {
     began_ms: number,
     response: ClientResponse,
     isChange: boolean,
-    unseen: readonly PageWrite[],
     via?: number,
   ): void;
   /** Every cart has had its first visit. */
@@ -164,9 +163,12 @@ export class Shoppers {
     if (read && writes) {
       const seen = read.versions.flatMap(({ value }) => (typeof value === 'string' ? value : []));
       const value = changed(seen);
-      const acknowledge = this.#options.ledger.onPut({ key, value, client: null }, read.versions);
+      const ids = read.versions.map(({ id }) => id);
+      this.#options.observer().onPut(key, ids);
       const put = await this.#request(send, { op: 'put', key, value, context: read.context }, true);
-      if (put?.context) acknowledge(put.context, put.versions[0]);
+      if (!put?.context || !put.versions[0]) return;
+      const write = { key, value, client: null, context: put.context };
+      this.#options.observer().onAcknowledged(write, put.versions[0], ids, performance.now());
     }
   }
 
@@ -184,8 +186,7 @@ export class Shoppers {
         versions: [],
       }),
     );
-    const unseen = this.#options.ledger.unseen(request.key, response.versions);
-    this.#options.onResponse(request, began_ms, response, isChange, unseen, send.via);
+    this.#options.onResponse(request, began_ms, response, isChange, send.via);
     return response.outcome === 'ok' ? response : null;
   }
 }

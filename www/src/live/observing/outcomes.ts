@@ -2,8 +2,7 @@
 
 import type { RingObserver } from '../../../pkg/dynamo_peer.js';
 import type { ClientRequest, ClientResponse } from '../../../shared/observer/protocol';
-import type { FaultChange, Outcomes, PageWrite, RequestOutcome } from '../../engine/types';
-import { clockText } from '../../state/text';
+import type { FaultChange, Outcomes, RequestOutcome } from '../../engine/types';
 import { RecentExamples } from './examples';
 
 export class LiveOutcomes {
@@ -22,10 +21,6 @@ export class LiveOutcomes {
     if (has_other_cut) this.sides = [new RecentExamples(), new RecentExamples()];
   }
 
-  restartTrend(): void {
-    this.ring.observer.restartTrend(performance.now());
-  }
-
   /** The opening fill is no part of what shoppers saw, unless a fault has met it. */
   onFilled(): void {
     if (this.counts.from_ms > 0) return;
@@ -33,13 +28,11 @@ export class LiveOutcomes {
     this.examples.clear();
   }
 
-  /** `unseen` has the stored writes that a read lacks, and that no writer has read. */
   onResponse(
     { op, key, value }: ClientRequest,
     began_ms: number,
     { outcome, error = outcome, context = '', versions }: ClientResponse,
     isChange: boolean,
-    unseen: readonly PageWrite[],
     via?: number,
   ): RequestOutcome {
     const { observer } = this.ring;
@@ -50,11 +43,10 @@ export class LiveOutcomes {
       if (isChange) ofSide?.onFailure(key, value, error);
       return 'failed';
     }
-    const clocks = versions.map(({ clock }) => clockText(clock));
+    const ids = versions.map(({ id }) => id);
     const values = versions.map(({ value }) => (typeof value === 'string' ? value : ''));
     const times = [began_ms, performance.now()] as const;
-    const found = [context, clocks, values, unseen.map((write) => write.value)] as const;
-    const read = observer.onShopSuccess(op === 'get', key, ...times, ...found, via);
+    const read = observer.onShopSuccess(op === 'get', key, ...times, context, ids, values, via);
     if (read) for (const examples of [this.examples, ofSide]) examples?.onRead(key, values, read);
     return read?.outcome ?? 'current';
   }

@@ -1,5 +1,7 @@
 //! The acknowledged writes of a live ring's page, and which of them are lost.
 
+use std::collections::BTreeMap;
+
 use serde_wasm_bindgen::from_value;
 use wasm_bindgen::prelude::*;
 
@@ -7,9 +9,10 @@ use super::outcomes::clock_of;
 use super::{RingObserver, State};
 use crate::api::check::{PageLosses, PageWrite};
 use crate::api::health::LostWrite;
+use crate::api::id_text;
 use crate::base::blob::Key;
 use crate::base::time::Instant;
-use crate::data::version::{Content, Version, Versioning};
+use crate::data::version::{Content, Dot, Version, Versioning, version_id};
 use crate::host::check::{Check, Knowledge};
 use crate::incidents::acknowledged::{AcknowledgedWrites, Risks, Write};
 use crate::incidents::losses;
@@ -22,44 +25,54 @@ pub(super) struct Writes {
     asked: Vec<(Write, Risks)>,
 }
 
+/// The version in an acknowledgement.
+#[derive(serde::Deserialize)]
+struct Made {
+    id: String,
+    metadata: Option<BTreeMap<String, String>>,
+}
+
 #[wasm_bindgen]
 impl RingObserver {
-    /// Returns the writes of a key that are still stored, that a read lacks, and that no put has read.
-    #[wasm_bindgen(js_name = unseenWrites, unchecked_return_type = "PageWrite[]")]
-    pub fn unseen_writes(
-        &self,
-        key: &str,
-        #[wasm_bindgen(unchecked_param_type = "ShownVersion[]")] found: JsValue,
-    ) -> Result<JsValue, JsError> {
-        let found: Vec<_> = from_value(found).map_err(said)?;
-        to_js(&self.faults.writes.acknowledged.unseen(key, &found))
+    /// Returns the ids of a key's acknowledged writes that are still stored, and that no put has read.
+    #[wasm_bindgen(js_name = unreadWrites)]
+    pub fn unread_writes(&self, key: &str) -> Vec<String> {
+        self.faults.writes.acknowledged.unread(key).map(|write| write.id.clone()).collect()
     }
 
-    /// Notes a put of a client that has read `seen`. Pass the result to `onAcknowledged`.
+    /// Notes a put of a client that has read the versions with the ids `seen`.
     #[wasm_bindgen(js_name = onPut)]
-    pub fn on_put(
-        &mut self,
-        key: &str,
-        #[wasm_bindgen(unchecked_param_type = "ShownVersion[]")] seen: JsValue,
-    ) -> Result<Vec<u32>, JsError> {
-        let seen: Vec<_> = from_value(seen).map_err(said)?;
-        Ok(self.faults.writes.acknowledged.on_put(key, &seen))
+    pub fn on_put(&mut self, key: &str, seen: Vec<String>) {
+        self.faults.writes.acknowledged.on_put(key, &seen);
     }
 
+    /// Notes that such a put has succeeded.
     #[wasm_bindgen(js_name = onAcknowledged)]
     pub fn on_acknowledged(
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "PageWrite")] put: JsValue,
-        read: &[u32],
+        #[wasm_bindgen(unchecked_param_type = "Version")] made: JsValue,
+        seen: Vec<String>,
         ms: f64,
     ) -> Result<(), JsError> {
-        let State { writes, shop, .. } = &mut self.faults;
-        let mut put: PageWrite = from_value(put).map_err(said)?;
-        // Under any other versioning, a merge can change a version's clock.
-        put.clock.take_if(|_| shop.versioning != Versioning::LastWriteWins);
-        let content = Content { value: put.value.as_bytes().into(), ..Content::default() };
-        let version = Version::new(clock_of(&put.key, &put.context)?, content.into());
-        writes.acknowledged.on_acknowledged(put, version, read, Instant::from_ms_f64(ms));
+        let put: PageWrite = from_value(put).map_err(said)?;
+        let Made { id, metadata } = from_value(made).map_err(said)?;
+        let content = Content {
+            value: put.value.as_bytes().into(),
+            metadata: metadata.into_iter().flatten().collect(),
+            is_tombstone: false,
+        };
+        // A check needs the version's dot, which is the entry of the context that gives this id.
+        let clock = clock_of(&put.key, &put.context)?;
+        let dot = (clock.entries().iter())
+            .map(|entry| Dot { actor: entry.actor, counter: entry.counter })
+            .find(|&dot| id_text(version_id(dot, &content)) == id);
+        let version = match dot {
+            Some(dot) => Version::made_by(dot, clock, content.into()),
+            None => Version::new(clock, content.into()),
+        };
+        let at = Instant::from_ms_f64(ms);
+        self.faults.writes.acknowledged.on_acknowledged(put, id, version, &seen, at);
         Ok(())
     }
 
@@ -87,8 +100,7 @@ impl State {
         for write in acknowledged.all() {
             let may_be_destroyed =
                 Instant::from_ms_f64(self.faults.risk_ms()) > write.acknowledged_at;
-            let outline = write.version.content.outline();
-            let outline = Version::new(write.version.clock.clone(), outline.into());
+            let outline = write.version.outline();
             let knowledge = Knowledge::Write { outline, may_be_lost: may_be_destroyed };
             check.know(Key::new(write.put.key.as_bytes()), knowledge);
             asked.push((write.clone(), Risks { may_be_destroyed, may_be_discarded }));
@@ -116,6 +128,7 @@ impl State {
 impl Writes {
     pub fn losses(&self) -> PageLosses {
         let describe = |(key, write, at): (_, &Write, _)| LostWrite {
+            id: write.id.clone(),
             client: write.put.client.clone(),
             ..losses::describe((key, &write.version, at))
         };

@@ -81,8 +81,7 @@ impl RingObserver {
         self.faults.shop.ledger.on_failure(is_read, !is_read || is_change, side);
     }
 
-    /// Records a successful request. `clocks` and `values` describe the versions in its response.
-    /// `unseen` has the values of the stored writes that a read lacks, and that no writer has read.
+    /// Records a successful request. `ids` and `values` describe the versions in its response.
     #[wasm_bindgen(js_name = onShopSuccess, unchecked_return_type = "JudgedRead | null")]
     #[allow(clippy::too_many_arguments, reason = "JavaScript passes plain values")]
     pub fn on_shop_success(
@@ -92,27 +91,24 @@ impl RingObserver {
         began_ms: f64,
         ended_ms: f64,
         context: &str,
-        clocks: Vec<String>,
+        ids: Vec<String>,
         values: Vec<String>,
-        mut unseen: Vec<String>,
         via: Option<u32>,
     ) -> Result<JsValue, JsError> {
         let side = self.side_of(via);
-        let State { shop, faults, .. } = &mut self.faults;
+        let State { shop, faults, writes, .. } = &mut self.faults;
         let Some(cart) = shop.cart(key) else { return Ok(JsValue::NULL) };
         let [began, ended] = [began_ms, ended_ms].map(Instant::from_ms_f64);
         let (versioning, context) = (shop.versioning, clock_of(key, context)?);
-        let named = |(clock, value): (String, String)| match versioning {
-            // A record's clock changes with each merge, so it cannot name a version.
-            Versioning::RecordClock => (value.clone(), value),
-            _ => (clock + &value, value),
-        };
-        let versions = clocks.into_iter().zip(values).map(named).collect();
+        // Dotted versions know exactly what their writers saw, including those of other pages.
+        let unseen = (writes.acknowledged.unread(key))
+            .filter(|write| is_read && versioning != Versioning::Dotted && !ids.contains(&write.id))
+            .map(|write| write.put.value.clone())
+            .collect();
+        let versions = ids.into_iter().zip(values).collect();
         let response =
             Response { began, latency: ended - began, side, versioning, context, versions };
         if is_read {
-            // Dotted versions know exactly what their writers saw, including those of other pages.
-            unseen.retain(|_| versioning != Versioning::Dotted);
             return to_js(&shop.ledger.on_read(cart, response, unseen));
         }
         shop.ledger.on_write(cart, response);
