@@ -175,7 +175,7 @@ test.each([
 
 const node = (fields: object) => ({ node: { ...HEALTHY, ...fields } });
 const copies = (...hints: (number | null)[]) =>
-  node({ hints: 1, key: { copies: hints.map((hint_for) => ({ hint_for })) } });
+  node({ hints: 1, named: [{ copies: hints.map((hint_for) => ({ hint_for })) }] });
 const readOnce = (ring: StressRing) => finalRead(ring, ['k'], 0, new AbortController().signal);
 
 test.each([
