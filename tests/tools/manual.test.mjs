@@ -96,7 +96,7 @@ test('each link of the path of one write leads to a file that defines its name',
   assert.ok(links.length > 20);
   for (const [, name, path] of links) {
     const item = name.split('::').at(-1);
-    const definition = RegExp(`(fn|function|struct) ${item}\\b|^  ${item}\\(.*\\{$`, 'm');
+    const definition = RegExp(`(fn|function|struct|enum) ${item}\\b|^  ${item}\\(.*\\{$`, 'm');
     assert.match(read(path), definition, `${path} does not define ${name}`);
   }
 });

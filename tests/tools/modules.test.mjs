@@ -47,7 +47,7 @@ const PROGRAMS = {
   bindgen: String.raw`
     echo "// $(cat "$1")" > "$2/$3.js"
     printf 'export function initSync() {}\nexport const FrameA = Object.freeze({\n});\n' >> "$2/$3.js"
-    printf 'export enum FrameA {\n}\n' | tee "$2/$3.d.ts" > "$2/$3_bg.wasm.d.ts"
+    printf 'export enum FrameA {\n}\nexport enum MessageKind {\n  A = 0,\n}\n' | tee "$2/$3.d.ts" > "$2/$3_bg.wasm.d.ts"
     printf '\000asm\001\000\000\000' > "$2/$3_bg.wasm"`,
 };
 const lockFile = (version) =>

@@ -1838,6 +1838,10 @@ export interface RecordedWrite {
     is_shoppers: boolean;
     steps: RequestStep[];
     /**
+     * The nodes whose acknowledgements have counted toward W.
+     */
+    quorum: number[];
+    /**
      * The nodes that have stored it, and whether one of them had a hint for the key before.
      */
     stored: number[];
@@ -2023,6 +2027,10 @@ export interface RequestStep {
     is_acknowledgement: boolean;
     node: number;
     fallback_for: number | null;
+    /**
+     * Whether the node is called in place of one that has timed out or refused.
+     */
+    is_replacement: boolean;
 }
 
 /**
