@@ -7,7 +7,7 @@ import { membersOf } from '../../www/src/live/observing/members';
 import { Thread } from './scheduler.mjs';
 
 export class Page {
-  client = new Client();
+  client = new Client(this);
   ownName = '';
   ui = { changed() {}, say() {} };
   commands = new Commands(this);
@@ -33,6 +33,10 @@ export class Page {
       this.reports.observer.followGossip(0, [], performance.now());
       this.reports.keepPolling('gossip', true);
     });
+  }
+
+  get observer() {
+    return this.reports.observer;
   }
 
   get members() {

@@ -263,7 +263,7 @@ async function liveNarration(steps: string, { ring, live, op, news, ...changes }
     ...own,
     actions: [],
     ring: { ...own.ring, ...ring },
-    live: { unreported: [], ...live },
+    live: { unreported: [], isHandedOff: Boolean(own.state.counters.hints_delivered), ...live },
   };
   const nodes = [...((changes.members as string) ?? 'ABCDEF')].map((name) => ({
     name,

@@ -74,7 +74,9 @@ async function detour(app, { kind, node }, request) {
   // A write of the previous step may still be on its way to the last replica.
   const isEarlier = !request && followed?.kind === 'put';
   if (isEarlier) expect(guide.trace.start_ms - followed.started_ms, where).toBeLessThan(1000);
-  else expect(followed?.started_ms, where).toBe(request?.started_ms);
+  // While a question is open, its request runs only if the fault changes the answer.
+  else if (followed || was[2].phase !== 'asked')
+    expect(followed?.started_ms, where).toBe(request?.started_ms);
   expect(followed?.outcome, where).not.toBe('pending');
   if (!followed && !run.snap.key) {
     const topic = run.snap.actions.some(
