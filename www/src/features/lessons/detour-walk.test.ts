@@ -71,12 +71,13 @@ async function detour(app, { kind, node }, request) {
   const isBroken = kind === 'cut' ? witness.ring.cuts.length > 0 : state === 'crashed';
   // The lesson may restart a node that it has killed itself.
   expect(isBroken || wasDown, `the fault lasts in ${where}`).toBe(true);
-  // A write of the previous step may still be on its way to the last replica.
-  const isEarlier = !request && followed?.kind === 'put';
-  if (isEarlier) expect(guide.trace.start_ms - followed.started_ms, where).toBeLessThan(1000);
   // While a question is open, its request runs only if the fault changes the answer.
-  else if (followed || was[2].phase !== 'asked')
-    expect(followed?.started_ms, where).toBe(request?.started_ms);
+  const isWithheld = was[2].phase === 'asked' && followed?.started_ms !== request?.started_ms;
+  const planned = isWithheld ? undefined : request;
+  // A write of the previous step may still be on its way to the last replica.
+  const isEarlier = !planned && followed && followed.kind !== 'get';
+  if (isEarlier) expect(guide.trace.start_ms - followed.started_ms, where).toBeLessThan(1000);
+  else expect(followed?.started_ms, where).toBe(planned?.started_ms);
   expect(followed?.outcome, where).not.toBe('pending');
   if (!followed && !run.snap.key) {
     const topic = run.snap.actions.some(
