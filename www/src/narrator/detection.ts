@@ -131,7 +131,12 @@ function completedRouteOf(cart: Cart, detection: Detection): Route | undefined {
     return undefined;
   const quorum = answers.slice(0, need);
   const hasDelayedClient = quorum.some((it) => route.unsuspected.includes(it.stands_in_for ?? ''));
-  return { ...route, hasDelayedClient };
+  // The client may also have waited for a fallback node that was down.
+  const mayHaveWaited =
+    route.unsuspected.length > 0 &&
+    quorum.some(({ stands_in_for }) => stands_in_for) &&
+    cart.nodes('crashed').some((name) => !cart.replicas.includes(name));
+  return mayHaveWaited && !hasDelayedClient ? undefined : { ...route, hasDelayedClient };
 }
 
 /** Adds the timeouts that the narration tells of, so that the picture shows them too. */
