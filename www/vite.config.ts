@@ -43,6 +43,16 @@ const unindented: Plugin = {
   },
 };
 
+/** Lets a bundle drop the enums of a wasm module's bindings that it does not use. */
+const pureEnums = (): Plugin => ({
+  name: 'pure-enums',
+  apply: 'build',
+  transform: (code, id) =>
+    id.startsWith(here('pkg/')) && id.endsWith('.js')
+      ? { code: code.replaceAll('= Object.freeze(', '= /* @__PURE__ */ Object.freeze('), map: null }
+      : null,
+});
+
 /** The oldest supported browsers. Lightning CSS expects the major version in the third byte. */
 const OLDEST = { chrome: 117 << 16, firefox: 126 << 16, safari: 17 << 16 };
 
@@ -57,7 +67,7 @@ export default defineConfig({
   root: here('.'),
   // Relative addresses, so that the built page works under any sub-path of any static host.
   base: './',
-  plugins: [unindented, loweredCss, ...elsewhere, ...site],
+  plugins: [unindented, pureEnums(), loweredCss, ...elsewhere, ...site],
   cacheDir: here('../node_modules/.vite'),
   build: {
     outDir: here('../dist'),
@@ -82,6 +92,7 @@ export default defineConfig({
   // The wasm module is loaded inside a module worker.
   worker: {
     format: 'es',
+    plugins: () => [pureEnums()],
     rolldownOptions: {
       output: {
         entryFileNames: ({ facadeModuleId: id }) => (FIRST_WORKERS.test(id ?? '') ? FIRST : LATER),

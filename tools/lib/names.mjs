@@ -9,13 +9,15 @@ import { writeTypes } from './types.mjs';
 const [world] = modules;
 const CODE = /^export const Frame\w+ = Object\.freeze\(\{$.*?^\}\);$/gms;
 const TYPES = /^export enum Frame\w+ \{$.*?^\}$/gms;
+/** wasm-bindgen also maps each number to its name, which nothing reads. */
+const BY_NUMBER = / "\d+": "\w+",/g;
 const KINDS = /^export enum MessageKind \{$.*?^\}$/gms;
 
 /** Writes them beside the world's face, which has them from `src/wasm/frame.rs`. */
 export function writeNames() {
   const named = (ending, found) =>
     readFileSync(`${pkg}/${world.name}.${ending}`, 'utf8').match(found).join('\n');
-  writeIfChanged(`${pkg}/frame.js`, `${named('js', CODE)}\n`);
+  writeIfChanged(`${pkg}/frame.js`, `${named('js', CODE).replace(BY_NUMBER, '')}\n`);
   writeIfChanged(`${pkg}/frame.d.ts`, `${named('d.ts', TYPES)}\n`);
   // Separate constants, so that a bundle has only those that it uses.
   const kinds = named('d.ts', KINDS).match(/\w+ = \d+/g);
