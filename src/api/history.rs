@@ -36,7 +36,7 @@ api! {
         pub resent: Option<HistoryMoment>,
         /// What a write carried, or a read returned. Null stands for no value.
         pub values: Vec<Option<String>>,
-        /// The ids of the versions that a write has made, or a read returned.
+        /// The ids of the versions that a read returned. A write has those of its own that were read.
         pub versions: Vec<String>,
         /// The nodes whose responses formed a read's quorum.
         pub replicas: Vec<HistoryResponse>,

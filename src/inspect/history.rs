@@ -1,6 +1,7 @@
 //! Describes a window of one key's history, with the verdict on all of it.
 
 use std::cmp::Reverse;
+use std::collections::BTreeSet;
 use std::ops::Range;
 
 use crate::api::{Outcome, history as api, id_text};
@@ -63,8 +64,12 @@ pub fn history(
     let window = end.saturating_sub(size)..end;
     let violations = || verdict.findings.iter().filter(|finding| finding.is_violation());
     let reads = || violations().map(|violation| violation.read);
+    // A replay that has run ahead also knows the versions that a pending write is yet to make.
+    let gets = requests.iter().filter(|request| request.kind == OpKind::Get);
+    let returned: BTreeSet<u64> = gets.flat_map(|get| get.versions.iter().copied()).collect();
     let describe = |index: usize| {
-        request(world, &key, &requests, index, violations().find(|it| it.read == index))
+        let violation = violations().find(|it| it.read == index);
+        request(world, &key, &requests, index, violation, &returned)
     };
     let mut unchecked = counts(&verdict.findings, Status::NotChecked);
     let broken = counts(&verdict.findings, Status::Broken);
@@ -118,8 +123,10 @@ fn request(
     requests: &[Request],
     index: usize,
     violation: Option<&Finding>,
+    returned: &BTreeSet<u64>,
 ) -> api::HistoryRequest {
     let request = &requests[index];
+    let versions = request.versions.iter().copied().filter(|id| returned.contains(id));
     let response = |&node: &NodeId| api::HistoryResponse {
         node: node.0,
         at: moment(world.visit(key, request, node)),
@@ -133,7 +140,7 @@ fn request(
         end: request.end.map(moment),
         resent: request.resent.map(moment),
         values: labels(&request.values),
-        versions: request.versions.iter().copied().map(id_text).collect(),
+        versions: versions.map(id_text).collect(),
         replicas: request.replicas.iter().map(response).collect(),
         violation: violation.map(|violation| api::HistoryViolation {
             text: violation.sentence(requests),

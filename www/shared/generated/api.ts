@@ -778,7 +778,7 @@ export interface HistoryRequest {
      */
     values: (string | null)[];
     /**
-     * The ids of the versions that a write has made, or a read returned.
+     * The ids of the versions that a read returned. A write has those of its own that were read.
      */
     versions: string[];
     /**
