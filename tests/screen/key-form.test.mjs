@@ -121,6 +121,7 @@ class Visitor {
 
   constructor(ring) {
     this.ring = ring;
+    dispatch(this.control('More'), 'click');
   }
 
   get screen() {
@@ -253,7 +254,10 @@ class Visitor {
 
   async put() {
     const { text } = this.screen;
-    await this.click('Put');
+    const { seen = [] } = this.record;
+    // The model leaves out tombstones, which are siblings too.
+    if (seen.length > 1) expect(this.control('Put')).toBeUndefined();
+    await this.click(this.control('Put') ? 'Put' : 'Overwrite');
     this.#expectPut('put', text);
   }
 

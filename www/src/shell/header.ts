@@ -72,14 +72,14 @@ function places({ app, menu, host }: Parts): TemplateResult | typeof nothing {
       @click=${() => openWhiteboard(app)}>Whiteboard</button>
     <button class="quiet" aria-current=${current(isExploring)}
       @click=${ui.link({ subject: { kind: 'shop' }, layout: 'explore', ...ring })}>Explore</button>
-    ${ui.isWhole && !ui.room ? placeLink(host, 'live=shop', 'Live ring') : nothing}`;
+    ${ui.isWhole && !ui.room ? placeLink(host, 'live=shop', 'Live ring', 'quiet to-live') : nothing}`;
 }
 
 function links(parts: Parts): TemplateResult {
   const { app, share } = parts;
   const hasRun = !['figure', 'puzzles'].includes(app.ui.place.subject.kind);
   const inspect = html`<button class="quiet switch" @click=${() => parts.switchLayout('explore')}
-    title="Show this run with the inspector, every view and the timeline">Inspect</button>`;
+    title="Show this run on the whiteboard, with every view and the timeline">Inspect</button>`;
   return html`${isLearn(app) && hasRun && !isFirstMinute(app) ? inspect : nothing} ${places(parts)}
     <button class="quiet share" aria-haspopup="dialog" aria-expanded=${share.isOpen}
       title="A link to this moment" @click=${share.toggle}>Share</button>`;

@@ -50,6 +50,7 @@ export class Layout {
       parts.router.isBusy ||
       app.guide.jumpTarget !== null ||
       views.isLoading ||
+      parts.modes.whiteboard.isLoading ||
       Boolean(app.ui.stories?.isSearching);
     const isCovered = app.ui.place.page !== null;
     const keys = parts.areKeysShown ? keyPanel(preferences, parts.toggleKeys) : nothing;

@@ -78,7 +78,7 @@ function controls(parts: Parts): TemplateResult | typeof nothing {
   if (!hasControls(parts.app)) return nothing;
   const own = taskControls(parts.app);
   if (own) return own;
-  return html`<div class="controls">${parts.desk.template()}
+  return html`<div class="controls">${parts.modes.whiteboard.requestForm()}
     ${guide.isLesson && !isAnimated(guide) ? playButton(parts) : nothing}</div>
     ${parts.tools.template(RING_TOOLS)}`;
 }

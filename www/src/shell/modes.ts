@@ -3,30 +3,27 @@
 import { ShopMode } from '../features/shop/mode';
 import type { Mode, Overlay, Screen, Widgets } from '../ui/mode';
 import { excerptMode } from './excerpt';
-import { inspectMode } from './inspect';
 import { learnMode } from './learn';
 import type { Parts } from './parts';
-import { whiteboardMode } from './whiteboard-mode';
+import { WhiteboardMode } from './whiteboard-mode';
 
 export class Modes {
-  readonly whiteboard: ReturnType<typeof whiteboardMode>;
+  readonly whiteboard: WhiteboardMode;
   readonly #modes: readonly Mode[];
-  readonly #default: Mode;
 
   constructor(private readonly parts: Parts) {
     const { app, host, explorer } = parts;
-    this.whiteboard = whiteboardMode(parts);
+    this.whiteboard = new WhiteboardMode(parts);
     this.#modes = [
       excerptMode(parts),
-      this.whiteboard,
       learnMode(parts),
       new ShopMode(app, host, () => explorer.shopPanels()),
     ];
-    this.#default = inspectMode(app);
   }
 
   get active(): Mode {
-    return this.#modes.find(({ isActive }) => isActive) ?? this.#default;
+    if (this.whiteboard.isFreePlay) return this.whiteboard;
+    return this.#modes.find(({ isActive }) => isActive) ?? this.whiteboard;
   }
 
   get overlay(): Overlay | null {

@@ -8,7 +8,6 @@ import { ExperimentPanel } from '../features/experiments/experiments';
 import { FirstMinute } from '../features/first-minute/first-minute';
 import { Inspector } from '../features/inspector/inspector';
 import { Speaker, type WithSpeaker } from '../features/lessons/speaker';
-import { Desk } from '../features/requests/desk';
 import { Tools } from '../features/ring/tools';
 import { TimeBar } from '../features/timeline/time';
 import type { App } from '../state/app';
@@ -42,7 +41,6 @@ async function firstRun({ run, session }: App): Promise<void> {
 export class Parts {
   readonly app: App & WithSpeaker;
   readonly views: ViewBox;
-  readonly desk: Desk;
   readonly tools: Tools;
   readonly firstMinute: FirstMinute;
   readonly inspector: Inspector;
@@ -85,12 +83,14 @@ export class Parts {
       this.panels.changed();
     };
     this.app = { ...app, speaker: new Speaker(app) };
-    this.desk = new Desk(app);
     this.tools = new Tools(app);
     this.firstMinute = new FirstMinute(app, host);
     this.views = new ViewBox(app, host);
     this.inspector = new Inspector(app, (get) =>
-      (isShop(app.run) && !app.guide.isLesson ? this.explorer.shopPanels() : this.desk)?.merge(get),
+      (isShop(app.run) && !app.guide.isLesson
+        ? this.explorer.shopPanels()
+        : this.modes.whiteboard.loaded
+      )?.merge(get),
     );
     this.time = new TimeBar(app);
     this.download = new DownloadNotice(currentDownload(), render);
@@ -201,7 +201,7 @@ export class Parts {
 
   rendered(): void {
     this.views.rendered(this.router.isBusy);
-    this.modes.whiteboard.figure?.rendered();
+    this.modes.whiteboard.loaded?.figure?.rendered();
     this.time.attach();
     const isFatal = this.app.run.fatal !== null;
     // The crash panel replaces the ring, so it takes the focus.
@@ -211,7 +211,7 @@ export class Parts {
 
   themed(): void {
     this.views.themed();
-    this.modes.whiteboard.figure?.themed();
+    this.modes.whiteboard.loaded?.figure?.themed();
   }
 
   stop(): void {
@@ -221,7 +221,7 @@ export class Parts {
     this.download.stop();
     this.experiments.close();
     this.views.stop();
-    this.modes.whiteboard.figure?.stop();
+    this.modes.whiteboard.loaded?.figure?.stop();
     this.door.stop();
     this.time.detach();
     this.app.actions.stop();

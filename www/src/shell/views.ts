@@ -15,6 +15,13 @@ export const VIEWS: readonly [ViewRow, ...ViewRow[]] = [
     load: async () => ({ view: (app, host) => new Stage(app, host) }),
   },
   {
+    id: 'messages',
+    name: 'Messages',
+    title: 'The ring with every message, which you can drop or delay',
+    appliesTo: ({ hash_space }) => hash_space !== undefined,
+    load: async () => ({ view: (app, host) => new Stage(app, host) }),
+  },
+  {
     id: 'line',
     name: 'Number line',
     title: 'The ring unrolled, with its tokens and keys',

@@ -1,35 +1,62 @@
-/** The whiteboard as a mode. Its code loads when it is first shown. */
+/** The whiteboard as a mode, which shows any run that no other mode takes. Its code loads on first use. */
 
+import { nothing } from 'lit';
 import { isWhiteboard } from '../state/layout';
-import type { Mode } from '../ui/mode';
-import type { RingFigure } from '../ui/ring/figure';
+import { guideColumn, type Mode, type Screen, type Widgets } from '../ui/mode';
 import type { Parts } from './parts';
 import type { SimulatedWhiteboard } from './whiteboard';
 
-export function whiteboardMode(parts: Parts): Mode & { readonly figure?: RingFigure } {
-  const { ui } = parts.app;
-  let isRequested = false;
-  let loaded: SimulatedWhiteboard | undefined;
-  const load = async (): Promise<void> => {
-    isRequested = true;
-    loaded = new (await import('./whiteboard')).SimulatedWhiteboard(parts);
-    ui.changed();
-  };
-  return {
-    get isActive() {
-      return ui.place.subject.kind === 'whiteboard' && ui.place.draft === null;
-    },
-    isNarrated: true,
-    clicker: () => loaded?.clicker() ?? null,
-    shortcut: (press) => loaded?.shortcut(press) ?? null,
-    get figure() {
-      return loaded?.figure;
-    },
-    screen(widgets) {
-      if (!isRequested) ui.guard(load());
-      return loaded && isWhiteboard(parts.app)
-        ? loaded.screen(widgets)
-        : { look: 'learn', header: widgets.plainHeader };
-    },
-  };
+export class WhiteboardMode implements Mode {
+  readonly isActive = true;
+  /** Absent until its code has loaded. */
+  loaded: SimulatedWhiteboard | undefined;
+  #isRequested = false;
+
+  constructor(private readonly parts: Parts) {}
+
+  /** Whether free play is open or about to open. It has no other layout. */
+  get isFreePlay(): boolean {
+    const { subject, draft } = this.parts.app.ui.place;
+    return subject.kind === 'whiteboard' && draft === null;
+  }
+
+  get isNarrated(): boolean {
+    return this.isFreePlay;
+  }
+
+  clicker: Mode['clicker'] = () => this.loaded?.clicker() ?? null;
+
+  shortcut: Mode['shortcut'] = (press) => this.loaded?.shortcut(press) ?? null;
+
+  /** The card of a screen that has only one. */
+  requestForm(): unknown {
+    this.#request();
+    return this.loaded?.requestForm() ?? nothing;
+  }
+
+  screen(widgets: Widgets): Screen {
+    this.#request();
+    const hasRun = !this.isFreePlay || isWhiteboard(this.parts.app);
+    if (this.loaded && hasRun) return this.loaded.screen(widgets);
+    // The editor keeps its element, and with it the focus, while its text changes the mode.
+    const guide = () => guideColumn(widgets.guide(() => nothing));
+    if (widgets.isEditing) return { look: '', header: widgets.plainHeader, guide };
+    return { look: 'learn', header: widgets.plainHeader };
+  }
+
+  get isLoading(): boolean {
+    return this.#isRequested && !this.loaded;
+  }
+
+  #request(): void {
+    if (this.#isRequested) return;
+    this.#isRequested = true;
+    const { parts } = this;
+    const load = async (): Promise<void> => {
+      const { SimulatedWhiteboard } = await import('./whiteboard');
+      this.loaded = new SimulatedWhiteboard(parts, () => parts.modes.active === this);
+      parts.app.ui.changed();
+    };
+    parts.app.ui.guard(load());
+  }
 }

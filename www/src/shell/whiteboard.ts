@@ -1,43 +1,84 @@
-/** Connects the whiteboard to the simulator, and to the page's views, settings and timeline. */
+/**
+ * Shows any simulated run but the shop on the whiteboard, with the page's views, details and
+ * timeline. In free play the whiteboard paces the run. Any other run keeps its own pace and caption.
+ */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { answer } from '../features/inspector/why';
+import { startsClients } from '../engine/actions';
+import type { OpView } from '../engine/types';
+import { checksBox } from '../features/checks/checks';
+import { RING_TOOLS } from '../features/ring/tools';
 import { Board } from '../features/whiteboard/board';
+import { settingsRow } from '../features/whiteboard/controls';
 import { BoardFigure } from '../features/whiteboard/figure';
+import { insidePanel } from '../features/whiteboard/inside';
 import { BoardScreen, styles } from '../features/whiteboard/screen';
 import { SimulatedBoard } from '../features/whiteboard/simulated';
+import { storesTable } from '../features/whiteboard/stores';
+import { CART } from '../state/content/scenarios';
 import type { Clicker, KeyPress } from '../state/keys';
 import { isWhiteboard } from '../state/layout';
+import { pressNext } from '../state/ways';
 import { originOf } from '../state/whiteboard-runs';
 import { adopt } from '../ui/adopt';
-import type { Screen, Widgets } from '../ui/mode';
+import { guideColumn, type Screen, standardTabs, type Widgets } from '../ui/mode';
+import { withDiscs } from '../ui/node-tag';
+import { givenTurns } from '../ui/ring/turns';
+import { SMALL_RING } from '../ui/tint';
 import { headerWith } from './header';
 import type { Parts } from './parts';
+import ownStyles from './whiteboard.css?inline';
 
 export class SimulatedWhiteboard {
-  /** Present while the ring is on the stage. */
+  /** Present while the whiteboard's own ring is on the stage. */
   figure: BoardFigure | undefined;
   readonly #board: Board;
   readonly #screen: BoardScreen;
   #hasTimeline = false;
+  /** Whether the inspector, the checks and the loads are unfolded. */
+  #hasDetails = false;
+  /** The step of a guide whose key its card has taken. */
+  #step: unknown;
 
-  constructor(private readonly parts: Parts) {
+  /** `isShown` tells whether the whiteboard is the page's mode. */
+  constructor(
+    private readonly parts: Parts,
+    private readonly isShown: () => boolean,
+  ) {
     const { app, host } = parts;
     this.#board = new Board(new SimulatedBoard(app));
     this.#screen = new BoardScreen(this.#board);
-    adopt(host.shadowRoot, styles);
+    adopt(host.shadowRoot, styles + ownStyles);
     app.ui.on('change', this.#changed);
     app.playback.drawers.add((real) => this.figure?.draw(real));
+    this.#changed();
   }
 
-  get #hasRing(): boolean {
+  /** Whether a lesson, a tour, the editor or a class has the clients' column. */
+  get #hasColumn(): boolean {
+    const { guide, ui } = this.parts.app;
+    return guide.isOpen || Boolean(ui.room?.title) || ui.place.draft !== null;
+  }
+
+  /** A run with many tokens, nodes or keys keeps the drawing that has room for them. */
+  get #hasOwnRing(): boolean {
     const { app } = this.parts;
-    return isWhiteboard(app) && ['', 'ring'].includes(app.ui.view);
+    const ring = app.run.snap?.ring;
+    if (!this.isShown() || !['', 'ring'].includes(app.ui.view) || this.#hasColumn) return false;
+    if (!ring) return isWhiteboard(app);
+    const isLarge = ring.nodes.length > SMALL_RING || app.run.actions.some(startsClients);
+    return !isLarge && (isWhiteboard(app) || givenTurns(ring) !== null);
   }
 
   #changed = (): void => {
-    if (isWhiteboard(this.parts.app)) this.#board.update();
-    if (this.#hasRing) return;
+    const { ui, guide } = this.parts.app;
+    const followsRequests = !guide.isLesson && !ui.room?.title;
+    if (this.isShown()) {
+      this.#board.update({ followsRequests, needsKey: this.#hasOwnRing });
+      // What only the inspector can show unfolds it.
+      this.#hasDetails ||= ui.why !== null || ui.selection.message >= 0;
+    } else this.#board.engine.watch([]);
+    if (this.#hasOwnRing) return;
     this.figure?.stop();
     this.figure = undefined;
   };
@@ -53,7 +94,101 @@ export class SimulatedWhiteboard {
     return this.figure.template();
   };
 
+  /** The one card of a guide, a class or the editor. A task starts with its own key. */
+  requestForm(): TemplateResult {
+    const { step, isLesson } = this.parts.app.guide;
+    const card = this.#board.card('');
+    if (step !== this.#step && isLesson && step?.do) card.edit({ key: step.look?.key ?? CART });
+    this.#step = step;
+    return html`<div class="board-lone-card">${card.template()}</div>`;
+  }
+
+  /** Proposes a merge in the card of the client that has read the siblings. */
+  merge(get: OpView): void {
+    const client = get.client === 'Bob' ? 'Bob' : 'Ann';
+    this.#board.card(this.#hasColumn ? '' : client).proposeMerge(get);
+  }
+
   screen(widgets: Widgets): Screen {
+    if (this.#hasColumn) return this.#guidedScreen(widgets);
+    const { app } = this.parts;
+    const common = {
+      view: this.#hasOwnRing ? this.#ring : undefined,
+      controls: this.#hasOwnRing ? undefined : () => this.#ringTools(widgets),
+      details: () => this.#details(widgets),
+    };
+    if (isWhiteboard(app)) {
+      return this.#screen.screen({
+        ...common,
+        header: () => this.#header(),
+        tools: () => this.#tools(),
+        timeline: this.#hasTimeline ? widgets.timeline : undefined,
+      });
+    }
+    return this.#screen.screen({
+      ...common,
+      header: () => widgets.header({ offersLearn: true }),
+      about: () => widgets.scenarioGuide({ withChecks: false }),
+      caption: () => this.#caption(widgets),
+      tools: widgets.settings,
+      timeline: () => widgets.timeline({ isBrief: true }),
+    });
+  }
+
+  #guidedScreen(widgets: Widgets): Screen {
+    const guide = () => widgets.guide(() => widgets.scenarioGuide({ withChecks: false }));
+    const actions = () =>
+      widgets.taskControls() ?? [this.requestForm(), widgets.tools([...RING_TOOLS, 'legend'])];
+    const common: Screen = {
+      look: 'whiteboard is-scripted',
+      header: () => widgets.header({ offersLearn: true }),
+      caption: widgets.sentence,
+      details: () => this.#screen.details(() => this.#details(widgets)),
+      timeline: () => widgets.timeline({ isBrief: true }),
+    };
+    return this.parts.app.ui.isPhone
+      ? { ...common, tabs: standardTabs(widgets, guide, actions, 'Stores') }
+      : { ...common, guide: () => guideColumn(guide()), controls: actions };
+  }
+
+  /** The script's events keep their captions, and an action of the visitor's gets the whiteboard's. */
+  #caption(widgets: Widgets): unknown {
+    const { run, actions, playback } = this.parts.app;
+    const text = actions.issuer === 'visitor' && !playback.beats.text && this.#board.sentence;
+    return text
+      ? html`<p class="say" data-testid="sentence"><span>${withDiscs(run, text)}</span></p>`
+      : widgets.sentence();
+  }
+
+  /** With many tokens, a join and a partition have more choices than the whiteboard's buttons. */
+  #ringTools(widgets: Widgets): TemplateResult {
+    return html`<div class="board-controls">${widgets.tools([...RING_TOOLS, 'legend'])}
+      ${settingsRow(this.#board)}</div>`;
+  }
+
+  /** The table and the open node would answer a lesson's question. */
+  #details(widgets: Widgets): TemplateResult {
+    const { app } = this.parts;
+    const { guide, ui } = app;
+    const board = this.#board;
+    const isAsked = (guide.phase === 'asked' && !guide.isIntro) || Boolean(ui.room?.step?.question && ui.room.title);
+    const toggle = (): void => {
+      this.#hasDetails = !this.#hasDetails;
+      if (!this.#hasDetails) ui.select({});
+      ui.changed();
+    };
+    const details = () => html`<div class="board-inspector">
+      ${guide.isLesson ? nothing : widgets.health({ isCompact: true })} ${widgets.inspector()}
+      ${guide.isLesson ? nothing : checksBox(app)}
+      ${this.#hasOwnRing ? widgets.tools(['load']) : nothing}</div>`;
+    return html`${widgets.viewDetails()} ${isAsked ? nothing : storesTable(board)}
+      ${isAsked || this.#hasDetails ? nothing : insidePanel(board)}
+      <button class="quiet board-fold" aria-expanded=${this.#hasDetails} @click=${toggle}
+        title="The inspector, Why?, the events, the checks and loads">Details<i class="caret"></i></button>
+      ${this.#hasDetails ? details() : nothing}`;
+  }
+
+  #header(): TemplateResult {
     const { app } = this.parts;
     const { ui } = app;
     const origin = originOf(app);
@@ -61,13 +196,7 @@ export class SimulatedWhiteboard {
       ? html`<button class="btn" title="Key: O" @click=${ui.link(origin.to)}>${origin.label}</button>`
       : nothing;
     const bar = html`<div class="bar">${ui.isPhone ? nothing : this.#tools()} ${back}</div>`;
-    return this.#screen.screen({
-      header: () => headerWith(this.parts, ui.isPhone && !origin ? nothing : bar, 'top'),
-      view: this.#hasRing ? this.#ring : undefined,
-      details: () => [answer(app), widgets.viewDetails()],
-      tools: () => this.#tools(),
-      timeline: this.#hasTimeline ? widgets.timeline : undefined,
-    });
+    return headerWith(this.parts, ui.isPhone && !origin ? nothing : bar, 'top');
   }
 
   #tools(): TemplateResult {
@@ -80,15 +209,20 @@ export class SimulatedWhiteboard {
       <button class="nrw" aria-haspopup="dialog" aria-expanded=${settings.isOpen}
         @click=${settings.toggle}>Settings<i class="caret"></i></button>
       <button class="quiet" aria-expanded=${this.#hasTimeline} @click=${toggleTimeline}
-        >Timeline<i class="caret"></i></button></div>`;
+        >Timeline<i class="caret"></i></button>
+      <button class="quiet" title="Edit the JSON of this run" @click=${app.ui.link({ draft: '' })}
+        >Editor</button></div>`;
   }
 
-  /** A clicker's Back returns to the lesson. */
+  /** In free play, a clicker's Back returns to the lesson. */
   clicker(): Clicker {
+    const { app } = this.parts;
+    if (!isWhiteboard(app)) return { next: () => app.ui.guard(pressNext(app)) };
     return { ...this.#screen.clicker(), back: this.#back };
   }
 
   shortcut(press: KeyPress): (() => void) | null {
+    if (!isWhiteboard(this.parts.app)) return null;
     const isBack = !press.typing && press.key.toLowerCase() === 'o';
     return (isBack && this.#back) || this.#screen.shortcut(press);
   }

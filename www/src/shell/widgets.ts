@@ -17,7 +17,7 @@ export interface Drawer {
 }
 
 export function widgetsOf(parts: Parts, preferences: Settings, drawer: Drawer): Widgets {
-  const { app, desk, door, explorer, inspector, menu, time, tools, views } = parts;
+  const { app, door, explorer, inspector, menu, time, tools, views } = parts;
   return {
     isEditing: door.writing !== null,
     header: ({ offersLearn }) => exploreHeader(parts, offersLearn),
@@ -30,7 +30,6 @@ export function widgetsOf(parts: Parts, preferences: Settings, drawer: Drawer): 
     foldedGuide: (whole, label) =>
       strip(label ? '' : lineNow(app), drawer.isOpen, drawer.toggle, whole, label),
     sentence: () => sentence(app, app.ui.isPhone, views.tellsFirst, door.writing?.sentence),
-    requestForm: () => desk.template(),
     tools: (shown) => tools.template(shown),
     closeToolForm: () => tools.closeForm(),
     taskControls: () => taskControls(app),

@@ -31,8 +31,6 @@ export interface Classroom extends KeyHandler {
   votes?(): Part;
   /** How many chose it, vote after vote; none while nobody may know. */
   counts?(choice: number): Part;
-  /** Why nobody acts here just now; empty while one may. */
-  readonly off?: string;
   /** Set while a vote is open. */
   readonly closeVote?: () => void;
   /** Next was pressed: true when that was for the class alone. */

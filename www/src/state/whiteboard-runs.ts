@@ -67,7 +67,6 @@ export const continueFirstMinute = (app: Deps): Promise<void> => continueOn(app,
 /** Opens a copy of a lesson's run, without its guide and its later script. */
 export async function copyLesson(app: Deps & Pick<App, 'guide' | 'past'>): Promise<void> {
   const { run, ui, guide, past } = app;
-  if (ui.room?.closeVote) throw new Error('Close the vote before you open the whiteboard.');
   const { guide: steps, detours, search, note, ...ring } = JSON.parse(run.kept) as ScenarioJson;
   const origin = {
     label: guide.lesson ? `Back to lesson ${guide.lesson}` : 'Back to the lesson',

@@ -10,10 +10,12 @@ import type { RunView } from './run-store';
 import type { UiState } from './ui-state';
 
 export interface BoardRequest {
-  client: string;
+  client?: string;
   kind: OpKind;
-  key: string;
-  via: string;
+  key?: string;
+  /** A result of `positionOf`, in place of the key. */
+  key_at?: number;
+  via?: string;
   /** R for a get, and otherwise W. */
   quorum: number;
   value?: string;
@@ -90,9 +92,12 @@ export interface BoardEngine {
   watch(keys: readonly string[]): void;
   /** Returns a watched key's copies at the time of the snapshot, once they are known. */
   viewOf(key: string): KeyView | undefined;
-  /** Resolves once the request has begun. */
-  send(request: BoardRequest): Promise<void>;
+  /** Turns a number that the visitor has typed into a position. Absent if no key can be placed. */
+  positionOf?(text: string): Promise<number>;
+  /** Resolves to the request's id, once the snapshot has it. */
+  send(request: BoardRequest): Promise<string>;
   /** Begins or ends faults, or adds or removes a node. */
   act(commands: readonly Command[]): Promise<void>;
-  startOver(): Promise<void>;
+  /** Absent if the run is not the visitor's own. */
+  readonly startOver?: () => Promise<void>;
 }

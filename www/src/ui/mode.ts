@@ -70,7 +70,6 @@ export interface Widgets {
   foldedGuide(whole: Region, label?: string): unknown;
   /** The caption that describes the latest events. */
   sentence(): unknown;
-  requestForm(): unknown;
   tools(tools: readonly Tool[]): unknown;
   closeToolForm(): void;
   /** Returns null unless a guide's task has controls of its own. */
@@ -100,6 +99,7 @@ export const standardTabs = (
   widgets: Pick<Widgets, 'settings'>,
   guide: Region,
   actions: Region,
+  details = 'Inspect',
 ): Tab[] => [
   {
     id: 'guide',
@@ -108,5 +108,5 @@ export const standardTabs = (
       html`<aside class="guide" aria-label="Guide">${guide()} ${widgets.settings()}</aside>`,
   },
   { id: 'desk', label: 'Actions', body: actions },
-  { id: 'insp', label: 'Inspect' },
+  { id: 'insp', label: details },
 ];

@@ -1,4 +1,4 @@
-/** What a view is: one way to look at a run, in the box above the client desk. */
+/** What a view is: one way to look at a run, on the stage. */
 
 import type { nothing, TemplateResult } from 'lit';
 import type { Question } from '../engine/protocol';

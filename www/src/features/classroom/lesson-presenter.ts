@@ -152,8 +152,7 @@ class LessonPresenter implements Classroom {
     const [{ subject }, { teaching, demonstration }] = [this.#app.run, this.#app.ui];
     const { place: shown, revisitedStep } = this.#app.ui;
     this.#isOnWhiteboard =
-      (shown.subject.kind === 'whiteboard' && !this.closeVote) ||
-      (this.#isOnWhiteboard && revisitedStep === 'opening');
+      shown.subject.kind === 'whiteboard' || (this.#isOnWhiteboard && revisitedStep === 'opening');
     if (this.#isOnWhiteboard) return;
     // Until its code has loaded, the demonstration's open vote must not be closed.
     if (jumpTarget !== null || (subject.kind === 'demonstration' && !demonstration)) return;

@@ -33,7 +33,9 @@ export class Panel {
     private readonly commands: Commands,
     private readonly stressLink: () => TemplateResult,
   ) {
-    this.form = new KeyForm(liveKeyRing(ring, commands), CART, 'bread');
+    this.form = new KeyForm(liveKeyRing(ring, commands), {
+      draft: { key: CART, value: 'bread', via: '' },
+    });
   }
 
   template(gossipButton: unknown): TemplateResult {

@@ -10,6 +10,7 @@ import { hasControls, isFirstMinute, isLearn } from '../../state/layout';
 import { isFirst, toTry } from '../../state/prompt';
 import { figure } from '../../state/text';
 import { GLYPHS } from '../../ui/glyphs';
+import type { Labelling } from '../../ui/ring/annotations';
 import { layBeliefs } from '../../ui/ring/beliefs';
 import { Crowd, RANKS } from '../../ui/ring/crowd';
 import { lengthInside, sides } from '../../ui/ring/cuts';
@@ -84,8 +85,8 @@ export class Stage extends RingFigure implements View {
     return this.isOverview || (!this.#isBare && (isLesson || isLearn(this.#app)));
   }
 
-  protected override get hasLabels(): boolean {
-    return !this.#isBare;
+  protected override get labelling(): Labelling {
+    return this.#isBare ? 'none' : 'all';
   }
 
   protected override get isCompared(): boolean {

@@ -21,7 +21,7 @@ type Deps = Pick<
 >;
 
 /** What people act with is no part of what they look at. */
-const NOT_IN_PICTURE = '.desk, .toolbar, .hand, .notice, .lag-note';
+const NOT_IN_PICTURE = '.key-form, .board-controls, .toolbar, .hand, .notice, .lag-note';
 
 export class ShareForm {
   #app: Deps;

@@ -21,12 +21,15 @@ async function writeConcurrently({ send }: OpenBoard): Promise<void> {
 test('writes through one coordinator are siblings, until a merge replaces them', async () => {
   const tab = await openBoard();
   await writeConcurrently(tab);
-  expect(tab.board.card('Ann')).toMatchObject({ hasSiblings: false, merge: undefined });
+  const ann = tab.board.card('Ann');
+  expect(ann.union).toBeUndefined();
   await tab.send('Ann', 'get');
-  expect(tab.board.card('Ann')).toMatchObject({ hasSiblings: true, merge: { value: 'milk, jam' } });
-  await tab.send('Ann', 'merge');
+  expect([ann.result?.text, ann.union?.value]).toEqual(['Read: 2 siblings', 'milk, jam']);
+  void ann.sendUnion();
+  await tab.settle();
+  await tab.wait(3000);
   expect(tab.caption()).toMatch(/It replaces the 2 siblings\.$/);
-  expect(tab.board.draft('Ann').value).toBe('milk, jam');
+  expect([ann.client.draft.value, ann.union]).toEqual(['milk, jam', undefined]);
 });
 
 test('with plain vector clocks, the page says that a write was lost', async () => {
@@ -42,25 +45,71 @@ test('siblings that are no plain lists get no merge', async () => {
   await send('Ann', 'put', { value: '{"a": 1}' });
   await send('Bob', 'put', { value: '{"b": 2}' });
   await send('Bob', 'get');
-  expect(board.card('Bob')).toMatchObject({ hasSiblings: true, merge: undefined });
+  expect(board.card('Bob')).toMatchObject({ result: { is: 'siblings' }, union: undefined });
 });
 
-test('a delete, metadata and another context reach the engine, and bad input does not', async () => {
+test('another context applies to one write, and an empty key reaches no engine', async () => {
   const tab = await openBoard();
   const { send, board, app } = tab;
-  await send('Ann', 'put', { metadata: 'colour: white' });
+  const [ann, bob] = [board.card('Ann').client, board.card('Bob').client];
+  await send('Ann', 'put');
   await send('Bob', 'get');
-  expect(board.card('Bob').seen?.versions[0]?.metadata).toEqual({ colour: 'white' });
-  await send('Bob', 'put', { context: { is: 'none' } });
-  expect(rowOf(tab).A).toBe('siblings');
+  bob.chosenContext = { is: 'none' };
+  await send('Bob', 'put', { value: 'jam' });
+  expect([rowOf(tab).A, bob.chosenContext]).toEqual(['siblings', { is: 'own' }]);
   await send('Ann', 'get');
-  await send('Bob', 'delete', { context: { is: 'other', id: board.card('Ann').seen?.id ?? '' } });
+  bob.chosenContext = { is: 'other', id: ann.lastSeen('cart:ann')?.id ?? '' };
+  await send('Bob', 'delete');
   expect(rowOf(tab)).toEqual({ A: 'deleted', B: 'deleted', C: 'deleted' });
   const { kept } = app.run;
-  await send('Ann', 'put', { metadata: 'colour' });
-  expect(app.ui.notice).toContain('Line 1 of the metadata has no name');
   await send('Ann', 'get', { key: '' });
-  expect([app.ui.notice, app.run.kept]).toEqual(['The key is empty. Type one.', kept]);
+  expect(app.run.kept).toBe(kept);
+});
+
+test('a first delete reads the key, and ends if that read is undone', async () => {
+  const tab = await openBoard();
+  const { send, board, wait, app } = tab;
+  await send('Ann', 'put');
+  const { kept } = app.run;
+  await send('Bob', 'delete', {}, 10);
+  await board.undo();
+  await wait(3000);
+  expect(app.run.kept).toBe(kept);
+  await send('Bob', 'delete');
+  await wait(3000);
+  expect(rowOf(tab)).toEqual({ A: 'deleted', B: 'deleted', C: 'deleted' });
+});
+
+test('the ring shows the key of a script’s request', async () => {
+  const { app, wait } = await openBoard();
+  await app.actions.command({ put: { key: 'apple', value: 'red' } });
+  await wait(1000);
+  expect(app.run.snap?.key?.key).toBe('apple');
+});
+
+test('the nameless client goes on from any response, but not from one beyond a partition', async () => {
+  const tab = await openBoard();
+  const { send, board, wait } = tab;
+  await send('Ann', 'put');
+  await board.act([{ cut: { from: [...'ABF'], to: [...'CDE'] } }]);
+  await send('', 'put', { value: 'eggs', via: 'A' });
+  await send('', 'put', { value: 'jam', via: 'C' });
+  await board.act(board.remedy?.commands ?? []);
+  await wait(30_000);
+  const values = tab.engine.viewOf('cart:ann')?.alive.map(({ value }) => value);
+  expect(values?.sort()).toEqual(['eggs', 'jam']);
+});
+
+test('on a ring with numbers, a position takes the place of a key', async () => {
+  const tab = await openBoard();
+  const { position_labels, ...numbered } = NEW_WHITEBOARD;
+  const sendAt = () => tab.board.card('Ann').client.sendAt('put', '2000', 'tea', {});
+  await expect(sendAt()).rejects.toThrow('no numbered positions');
+  await restoreWhiteboard(tab.app, numbered, 0);
+  const key = await sendAt();
+  await tab.wait(3000);
+  expect(tab.app.run.keyName(key)).toBe('key at 2000');
+  expect(rowOf(tab, key)).toEqual({ D: 'current', E: 'current', F: 'current' });
 });
 
 test('a client remembers a context that is older than the newest fifty requests', async () => {

@@ -3,6 +3,7 @@
 import type { Command } from '../../engine/actions';
 import { lastsAt } from '../../engine/actions';
 import { hasLeft } from '../../engine/members';
+import type { OpView } from '../../engine/types';
 import { type BoardStatement, narrateBoard } from '../../narrator/whiteboard';
 import {
   boardSentence,
@@ -15,18 +16,12 @@ import { faultOf, HEAL } from '../../state/faults';
 import { CommandQueue } from '../../state/guide/queue';
 import { listOf } from '../../state/name-lists';
 import type { Remedy } from '../../state/remedies';
-import type { BoardEngine, Shape } from '../../state/whiteboard';
+import type { BoardEngine, BoardRequest, Shape } from '../../state/whiteboard';
+import type { Draft } from '../../ui/key-form/key-client';
+import { KeyForm } from '../../ui/key-form/key-form';
 import { freeName } from '../../ui/names';
 import { SMALL_RING } from '../../ui/tint';
-import {
-  type CardState,
-  type Client,
-  cardOf,
-  contextsOf,
-  type Draft,
-  requestOf,
-  type Verb,
-} from './clients';
+import { type Client, cardRing } from './clients';
 
 /** The ring and the table name this many keys. */
 export const KEYS_MAX = 8;
@@ -40,12 +35,16 @@ interface Choices {
   hidesGossip?: boolean;
 }
 
-const FIRST_VALUES: Record<Client, string> = { Ann: 'milk', Bob: 'jam' };
+const FIRST_VALUES: Record<Client, string> = { Ann: 'milk', Bob: 'jam', '': 'milk' };
 
 export class Board {
   readonly #queue = new CommandQueue();
   /** Tells of a change that is no action of the run, until the next action. */
   #note: { text: string; after: string; choices: Choices } | undefined;
+
+  readonly #cards = new WeakMap<Draft, KeyForm>();
+  /** The newest request that `update` has seen, and the choices of that place. */
+  #seen: { id?: string; choices?: Choices } = {};
 
   constructor(readonly engine: BoardEngine) {}
 
@@ -55,12 +54,22 @@ export class Board {
     return asked.whiteboard as Choices;
   }
 
-  /** Keeps a key selected, and the table's keys watched. Call it after each change. */
-  update(): void {
+  /**
+   * Keeps the table's keys watched. Call it after each change. With `followsRequests`, it also
+   * selects each new request, such as one of a script. With `needsKey`, some key stays selected.
+   */
+  update({ followsRequests = true, needsKey = true } = {}): void {
     const { engine } = this;
     // Until a new run has its first snapshot, the receipts are those of the last.
     if (engine.run.spots.size === 0) return;
-    if (!engine.ui.selection.key) this.showKey(engine.receipts[0]?.key ?? CART);
+    const [newest] = engine.receipts;
+    const before = this.#seen;
+    this.#seen = { id: newest?.id, choices: this.#choices };
+    const isNew = newest && newest.id !== before.id && before.choices === this.#choices;
+    // Selecting would close an explanation whose events the visitor is following.
+    if (followsRequests && isNew && !engine.ui.why)
+      engine.ui.select({ tab: 'key', key: newest.key, op: newest.id });
+    if (needsKey && !engine.ui.selection.key) this.showKey(newest?.key ?? CART);
     engine.watch(this.keys);
   }
 
@@ -101,25 +110,28 @@ export class Board {
     return this.engine.run.frame.nodes < SMALL_RING;
   }
 
-  draft(client: Client): Draft {
-    const { members, engine } = this;
-    const draft = this.#choices.drafts[client] ?? this.#firstDraft(client);
-    // Undo, or another number of nodes, may have taken its node away.
-    const usual = members[client === 'Ann' ? 0 : 1] ?? members[0] ?? '';
-    return engine.run.nodeIndex(draft.via) < 0 ? { ...draft, via: usual } : draft;
+  /** A card begins with the selected key, and then keeps its own. */
+  card(client: Client): KeyForm {
+    const { drafts } = this.#choices;
+    drafts[client] ??= this.#firstDraft(client);
+    const draft = drafts[client];
+    const title = client || 'Client';
+    const card =
+      this.#cards.get(draft) ??
+      new KeyForm(cardRing(this, client), { draft, title, isBrief: true });
+    this.#cards.set(draft, card);
+    return card;
   }
 
   /** In a run that comes from elsewhere, a client goes on from the value that it has seen. */
   #firstDraft(client: Client): Draft {
-    const key = this.engine.ui.selection.key || CART;
-    const seen = contextsOf(this.engine, key).find((one) => one.client === client);
+    const { receipts, ui } = this.engine;
+    const key = ui.selection.key || CART;
+    const seen = receipts.find(
+      (one) => one.client === client && one.key === key && one.outcome === 'ok',
+    );
     const known = seen?.versions[0]?.value;
-    const value = typeof known === 'string' ? known : FIRST_VALUES[client];
-    return { key, value, via: '', metadata: '', context: { is: 'own' } };
-  }
-
-  card(client: Client): CardState {
-    return cardOf(this.engine, client, this.draft(client));
+    return { key, value: typeof known === 'string' ? known : FIRST_VALUES[client], via: '' };
   }
 
   get statement(): BoardStatement | undefined {
@@ -154,24 +166,8 @@ export class Board {
 
   // ── what the controls do ────────────────────────────────────────────────────────────────────
 
-  edit(client: Client, change: Partial<Draft>): void {
-    this.#pinDrafts();
-    const context = change.key === undefined ? {} : { context: { is: 'own' } as const };
-    this.#choices.drafts[client] = { ...this.draft(client), ...context, ...change };
-    this.engine.ui.changed();
-  }
-
-  /** A card begins with the selected key, and then keeps its own. */
-  #pinDrafts(): void {
-    const { drafts } = this.#choices;
-    drafts.Ann ??= this.draft('Ann');
-    drafts.Bob ??= this.draft('Bob');
-  }
-
   showKey(key: string): void {
-    const { ui } = this.engine;
-    if (ui.selection.key) this.#pinDrafts();
-    ui.select({ key, tab: ui.selection.node < 0 ? 'key' : 'node' });
+    this.engine.ui.select({ key, tab: 'key' });
   }
 
   /** Opens a node beside the ring. -1 closes it. */
@@ -191,16 +187,17 @@ export class Board {
     this.engine.ui.changed();
   }
 
-  send(client: Client, verb: Verb): Promise<void> {
-    const draft = this.draft(client);
-    const { r, w } = this.quorums;
-    return this.#perform(async () => {
-      const request = requestOf(verb, draft, cardOf(this.engine, client, draft));
-      await this.engine.send({ ...request, client, quorum: verb === 'get' ? r : w });
-      this.showKey(request.key);
-      const merged = verb === 'merge' && { value: request.value };
-      if (verb !== 'get') this.edit(client, { context: { is: 'own' }, ...merged });
+  /** Sends a card's request with the chosen R or W. An error is the card's to show. */
+  async begin(request: Omit<BoardRequest, 'quorum'>): Promise<OpView | undefined> {
+    const { engine } = this;
+    let id = '';
+    await this.#queue.push(async () => {
+      const { r, w } = this.quorums;
+      engine.ui.notice = '';
+      const client = request.client || undefined;
+      id = await engine.send({ ...request, client, quorum: request.kind === 'get' ? r : w });
     });
+    return engine.run.snap?.ops.find((op) => op.id === id);
   }
 
   act(commands: readonly Command[]): Promise<void> {

@@ -1,109 +1,94 @@
-/** What a client has typed, what it remembers of a key, and the requests that follow from both. */
+/** Connects a client's card to the whiteboard. */
 
-import type { OpKind, OpView, Version } from '../../engine/types';
-import { merged } from '../../state/text';
-import type { BoardEngine, BoardRequest, Receipt } from '../../state/whiteboard';
-import { isPlainList, metadataChoices } from '../../ui/key-form/key-merge';
+import { html } from 'lit';
+import { hasLeft } from '../../engine/members';
+import type { OpView } from '../../engine/types';
+import { isOfWorkload } from '../../state/request-names';
+import type { BoardEngine, BoardRequest } from '../../state/whiteboard';
+import type { KeyRequest, KeyRing, NodeChoice } from '../../ui/key-form/key-client';
+import { markIcon } from '../../ui/marks';
+import { nodeTag } from '../../ui/node-tag';
 import { lostWrite } from '../../ui/ring/losses';
+import { hasNumbers } from '../../ui/ring/numbers';
+import { clockLabel } from './names';
 
 export const CLIENTS = ['Ann', 'Bob'] as const;
-export type Client = (typeof CLIENTS)[number];
 
-/** The fields of a client's card. */
-export interface Draft {
-  key: string;
-  value: string;
-  via: string;
-  /** One `name: value` on each line. */
-  metadata: string;
-  /** For the next write only. By default it passes the client's own latest context. */
-  context: { is: 'own' | 'none' } | { is: 'other'; id: string };
+/** The nameless client has the one card of a lesson or a class. */
+export type Client = (typeof CLIENTS)[number] | '';
+
+/** What a card needs of the whiteboard. */
+export interface CardHost {
+  readonly engine: BoardEngine;
+  readonly members: string[];
+  readonly running: string[];
+  showKey(key: string): void;
+  /** Resolves to the request once it has begun. A lesson may send none. */
+  begin(request: Omit<BoardRequest, 'quorum'>): Promise<OpView | undefined>;
 }
 
-export type Result =
-  | { is: 'pending' | 'saved' | 'lost' | 'timeout' | 'refused'; kind: OpKind }
-  | { is: 'read'; versions: Version[]; isStale: boolean };
-
-export interface CardState {
-  /** The client's latest successful request for the card's key. */
-  seen?: Receipt;
-  /** The request whose context the next write passes. */
-  context?: Receipt;
-  /** What came back from the client's latest request for that key. */
-  result?: Result;
-  /** Whether the next write would replace siblings. */
-  hasSiblings: boolean;
-  /** The union of the siblings that the client has read. Absent unless they are plain lists whose metadata agrees. */
-  merge?: { value: string; metadata?: Record<string, string> };
-}
-
-const hasSiblings = (receipt?: Receipt): receipt is Receipt =>
-  receipt !== undefined &&
-  receipt.versions.length > 1 &&
-  receipt.versions.some(({ deleted }) => !deleted);
-
-/** Returns the successful requests for a key, newest first. Each has a context. */
-export const contextsOf = ({ receipts }: BoardEngine, key: string): Receipt[] =>
-  receipts.filter((one) => one.key === key && one.outcome === 'ok');
-
-function resultOf(engine: BoardEngine, request: OpView): Result {
-  const { kind, outcome, versions, stale = false } = request;
-  if (outcome !== 'ok') return { is: outcome, kind };
-  if (kind === 'get') return { is: 'read', versions, isStale: stale };
-  const view = engine.viewOf(request.key);
-  return { is: view && lostWrite(engine.run, view) === request ? 'lost' : 'saved', kind };
-}
-
-function mergeOf({ versions }: Receipt): CardState['merge'] {
-  const choices = metadataChoices(versions);
-  const isPlain = versions.every((one) => one.deleted || isPlainList(one));
-  if (!isPlain || choices.some(({ picked }) => picked === undefined)) return undefined;
-  const entries = choices.map(({ name, picked }) => [name, picked]);
-  const metadata = entries.length > 0 ? Object.fromEntries(entries) : undefined;
-  return { value: merged(versions), metadata };
-}
-
-export function cardOf(engine: BoardEngine, client: Client, draft: Draft): CardState {
-  const contexts = contextsOf(engine, draft.key);
-  const seen = contexts.find((one) => one.client === client);
-  const choice = draft.context;
-  const chosen = choice.is === 'other' ? contexts.find(({ id }) => id === choice.id) : undefined;
-  const context = choice.is === 'none' ? undefined : (chosen ?? seen);
-  const request = engine.run.snap?.ops.find((op) => op.client === client && op.key === draft.key);
-  const isUnmerged = hasSiblings(seen) && request?.outcome !== 'pending';
+function nodeChoice(board: CardHost, client: Client): NodeChoice {
+  const { run } = board.engine;
   return {
-    seen,
-    context,
-    result: request && resultOf(engine, request),
-    hasSiblings: hasSiblings(context),
-    merge: isUnmerged ? mergeOf(seen) : undefined,
+    members: () => board.members,
+    usual: () =>
+      (client ? board.members[CLIENTS.indexOf(client)] : board.running[0]) ??
+      board.members[0] ??
+      '',
+    outage(node) {
+      if (!run.snap || !node || board.running.includes(node)) return undefined;
+      const isPaused = run.snap.state.nodes[node]?.state === 'paused';
+      const state = hasLeft(run.snap.ring, node) ? 'has left' : isPaused ? 'is paused' : 'is down';
+      return html`${markIcon('down')} ${nodeTag(run, node)} ${state}.`;
+    },
   };
 }
 
-/** Throws if a line has no name. */
-export function metadataIn(text: string): Record<string, string> | undefined {
-  const lines = text.split('\n').filter((line) => line.trim());
-  const entries = lines.map((line, i) => {
-    const [, name, value] = /^\s*([^:\s][^:]*?)\s*:\s*(.*?)\s*$/.exec(line) ?? [];
-    if (!name) throw new Error(`Line ${i + 1} of the metadata has no name. Write “name: value”.`);
-    return [name, value];
+/** Resolves once a request has its outcome, or is no longer part of the run. */
+function outcomeOf({ run, ui }: BoardEngine, request: OpView | undefined): Promise<void> {
+  return new Promise((resolve) => {
+    const check = (): void => {
+      if (run.snap?.ops.some(({ id, outcome }) => id === request?.id && outcome === 'pending'))
+        return;
+      ui.off('change', check);
+      resolve();
+    };
+    ui.on('change', check);
+    check();
   });
-  return entries.length > 0 ? Object.fromEntries(entries) : undefined;
 }
 
-export type Verb = OpKind | 'merge';
-
-/** Returns what one of a card's buttons sends. Throws if the card does not allow it. */
-export function requestOf(
-  verb: Verb,
-  { key, value, via, metadata }: Draft,
-  { context, seen, merge }: CardState,
-): Omit<BoardRequest, 'client' | 'quorum'> {
-  if (!key) throw new Error('The key is empty. Type one.');
-  if (verb === 'get') return { kind: 'get', key, via };
-  if (verb === 'delete') return { kind: 'delete', key, via, context: context?.id };
-  if (verb === 'put')
-    return { kind: 'put', key, via, value, metadata: metadataIn(metadata), context: context?.id };
-  if (!merge) throw new Error('There are no siblings to merge. Get the key first.');
-  return { kind: 'put', key, via, ...merge, context: seen?.id };
+export function cardRing(board: CardHost, client: Client): KeyRing {
+  const { engine } = board;
+  const { run, ui } = engine;
+  const sendAt = async (position: string, request: Omit<KeyRequest, 'key'>): Promise<string> => {
+    const begun = await board.begin({ ...request, key_at: await engine.positionOf?.(position) });
+    if (begun) board.showKey(begun.key);
+    return begun?.key ?? ui.selection.key;
+  };
+  const positions = { send: sendAt, nameOf: (key: string) => run.keyName(key) };
+  return {
+    requests: () => run.snap?.ops.filter(({ id }) => !isOfWorkload(id)) ?? [],
+    receipts: () => engine.receipts,
+    send: async (request) => outcomeOf(engine, await board.begin(request)),
+    show: async (key) => board.showKey(key || ui.selection.key),
+    placement: () => undefined,
+    facts: () => undefined,
+    nodes: () => board.running,
+    // Ann and Bob take their contexts with them. The nameless client stands for one on each side.
+    situation: () => (client ? null : { actions: run.actions }),
+    versioning: () => run.versioning,
+    participant: () => client,
+    nodeChoice: nodeChoice(board, client),
+    positions: () =>
+      engine.positionOf && run.snap && hasNumbers(run.snap.ring, run.labels)
+        ? positions
+        : undefined,
+    clockOf: clockLabel(run),
+    isLost(write) {
+      const view = engine.viewOf(write.key);
+      return view !== undefined && lostWrite(run, view) === write;
+    },
+    changed: () => ui.changed(),
+  };
 }

@@ -73,7 +73,7 @@ function partitionForm(board: Board, side: Set<number>): TemplateResult {
       >Cancel</button></form>`;
 }
 
-function settingsRow(board: Board): TemplateResult {
+export function settingsRow(board: Board): TemplateResult {
   const { members, quorums, engine } = board;
   const nMax = Math.min(N_MAX, members.length, engine.history?.nMax ?? 0);
   return html`<div class="board-row">
@@ -85,8 +85,7 @@ function settingsRow(board: Board): TemplateResult {
 
 /** The form for a partition takes the place of the settings, so that the ring keeps its size. */
 export function ringControls(board: Board): TemplateResult {
-  const { engine } = board;
-  const { ui } = engine;
+  const { ui, startOver } = board.engine;
   const togglePartition = (): void => {
     ui.picked = ui.picked ? null : new Set();
     ui.changed();
@@ -98,7 +97,7 @@ export function ringControls(board: Board): TemplateResult {
         >Partition…</button>
       <label class="check"><input type="checkbox" .checked=${live(board.showsGossip)}
         @change=${() => board.toggleGossip()} />Show gossip ${markIcon('gossip')}</label>
-      <button class="quiet" data-once @click=${() => ui.guard(engine.startOver())}>Start over</button>
+      ${startOver ? html`<button class="quiet" data-once @click=${() => ui.guard(startOver())}>Start over</button>` : nothing}
     </div>
     ${ui.picked ? partitionForm(board, ui.picked) : settingsRow(board)}</div>`;
 }

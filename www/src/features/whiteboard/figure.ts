@@ -10,6 +10,7 @@ import { reused } from '../../state/same';
 import { GLYPHS } from '../../ui/glyphs';
 import { stateWord } from '../../ui/names';
 import { drawEdge } from '../../ui/ring/activity';
+import type { Labelling } from '../../ui/ring/annotations';
 import { type DetectionLayer, drawBadge } from '../../ui/ring/detection';
 import { RingFigure } from '../../ui/ring/figure';
 import { type Geometry, ontoCircle } from '../../ui/ring/geometry';
@@ -18,7 +19,7 @@ import type { Scene } from '../../ui/ring/scene';
 import type { NodeAction } from '../../ui/view';
 import type { Board } from './board';
 import { drawKeyNames } from './key-names';
-import { keyNameOf } from './versions';
+import { keyNameOf } from './names';
 
 /** Gossip has arrows of its own, and of anti-entropy only the records matter. */
 const HIDDEN = [...GLYPHS.keys()].filter((kind) => isBackground(kind) && !isRestoring(kind));
@@ -63,6 +64,10 @@ export class BoardFigure extends RingFigure {
 
   protected override get isOverview(): boolean {
     return false;
+  }
+
+  protected override get labelling(): Labelling {
+    return 'copies';
   }
 
   protected override get standsAtTokens(): boolean {

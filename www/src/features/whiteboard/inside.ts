@@ -4,11 +4,12 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Version } from '../../engine/types';
 import { count, valueText } from '../../state/text';
 import type { KnownHeartbeat } from '../../state/whiteboard';
+import { briefVersions } from '../../ui/key-form/key-result';
 import { markIcon } from '../../ui/marks';
 import { nodeTag } from '../../ui/node-tag';
 import { SMALL_RING } from '../../ui/tint';
 import type { Board } from './board';
-import { keyNameOf, versionList } from './versions';
+import { clockLabel, keyNameOf } from './names';
 
 const COPIES_MAX = 12;
 
@@ -62,7 +63,7 @@ export function insidePanel(board: Board): TemplateResult | typeof nothing {
   const copy = ({ key, versions, hintFor }: Inside['copies'][number]) => html`<div>
     <dt><span translate="no">${keyNameOf(run, key)}</span>
       ${hintFor ? html`<em>${markIcon('hint')} hint for ${nodeTag(run, hintFor)}</em>` : nothing}</dt>
-    <dd>${versionList(run, versions)}</dd></div>`;
+    <dd>${briefVersions(versions, clockLabel(run))}</dd></div>`;
   const others = copies.length - COPIES_MAX;
   return html`<section class="board-panel board-inside" aria-label="Inside ${name}">
     <div class="board-head"><h2>Inside ${nodeTag(run, name)}</h2>

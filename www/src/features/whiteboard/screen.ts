@@ -1,23 +1,31 @@
 /** Arranges the whiteboard around its ring, and says what its keys do. */
 
-import { html } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
+import { keyed } from 'lit/directives/keyed.js';
 import type { Clicker, KeyHandler, KeyPress } from '../../state/keys';
-import type { Region, Screen } from '../../ui/mode';
+import { styles as cardStyles } from '../../ui/key-form/key-form';
+import type { Region, Screen, Tab } from '../../ui/mode';
 import type { Board } from './board';
-import { Card } from './card';
 import { CLIENTS } from './clients';
 import { footer, ringControls, togglePause } from './controls';
 import { insidePanel } from './inside';
 import { storesTable } from './stores';
+import ownStyles from './whiteboard.css?inline';
 
-export { default as styles } from './whiteboard.css?inline';
+export const styles = cardStyles + ownStyles;
 
-/** What the page around the whiteboard adds to it. */
+/** What the page around the whiteboard adds to it, or replaces. */
 export interface Surroundings {
   header: Region;
   /** The whiteboard's ring. Absent while another view is on the stage. */
   view?: Region;
-  /** Above the table. */
+  /** Describes the run, above the cards. */
+  about?: Region;
+  /** Replaces the caption and the clock, for a run that has its own pace. */
+  caption?: Region;
+  /** Replaces the ring's controls. */
+  controls?: Region;
+  /** Replaces the table and the open node. */
   details?: Region;
   /** Below the ring's controls, on a phone. */
   tools?: Region;
@@ -25,40 +33,48 @@ export interface Surroundings {
 }
 
 export class BoardScreen implements KeyHandler {
-  readonly #cards: Card[];
+  constructor(private readonly board: Board) {}
 
-  constructor(private readonly board: Board) {
-    this.#cards = CLIENTS.map((client) => new Card(board, client));
-  }
-
-  screen({ header, view, details, tools, timeline }: Surroundings): Screen {
+  screen(surroundings: Surroundings): Screen {
     const { board } = this;
-    const [ann, bob] = this.#cards;
+    const { header, view, about, caption, details, tools, timeline } = surroundings;
+    const { controls = () => ringControls(board) } = surroundings;
     const common: Screen = {
-      look: 'whiteboard',
+      look: caption ? 'whiteboard is-scripted' : 'whiteboard',
       header,
       view,
-      footer: () => footer(board),
-      details: () => html`<aside class="board-details" aria-label="Stores" tabindex="0"
-        >${details?.()} ${storesTable(board)} ${insidePanel(board)}</aside>`,
+      caption,
+      footer: caption ? undefined : () => footer(board),
+      details: () => this.details(details),
       timeline,
     };
+    const [ann, bob] = CLIENTS.map(
+      (client) => () =>
+        keyed(client, html`<div class="board-card">${board.card(client).template()}</div>`),
+    );
+    const description = () =>
+      about ? html`<section class="board-about" aria-label="Guide">${about()}</section>` : nothing;
     if (board.engine.ui.isPhone) {
-      // The shell opens the first tab by default, and the third for a selection.
-      const tabs = [
-        { id: 'desk', label: 'Ann', body: () => html`${ann?.template()}` },
-        { id: 'bob', label: 'Bob', body: () => html`${bob?.template()} ` },
+      // The shell opens `desk` by default, and `insp` for a selection.
+      const tabs: Tab[] = [
+        ...(about ? [{ id: 'guide', label: 'Guide', body: description }] : []),
+        { id: 'desk', label: 'Ann', body: ann },
+        { id: 'bob', label: 'Bob', body: bob },
         { id: 'insp', label: 'Stores' },
-        { id: 'ring', label: 'Ring', body: () => html`${ringControls(board)} ${tools?.()}` },
+        { id: 'ring', label: 'Ring', body: () => html`${controls()} ${tools?.()}` },
       ];
       return { ...common, tabs };
     }
-    return {
-      ...common,
-      guide: () => html`<aside class="board-clients" aria-label="Clients"
-        >${this.#cards.map((card) => card.template())}</aside>`,
-      controls: () => ringControls(board),
-    };
+    const guide = () => html`<aside class="board-clients" aria-label="Clients"
+      >${description()} ${ann?.()} ${bob?.()}</aside>`;
+    return { ...common, guide, controls };
+  }
+
+  /** The column beside the ring. */
+  details(content?: Region): TemplateResult {
+    const { board } = this;
+    return html`<aside class="insp board-details" aria-label="Stores" tabindex="0"
+      >${content?.() ?? [storesTable(board), insidePanel(board)]}</aside>`;
   }
 
   /** A clicker's Next skips a wait, or shows the next hop of a paused run. */

@@ -10,6 +10,7 @@ import { EXCHANGE_MS } from '../../state/detection';
 import { ALL_FAULTS } from '../../state/faults';
 import { isWhiteboard } from '../../state/layout';
 import { isOfWorkload } from '../../state/request-names';
+import { typedPosition } from '../../state/typed-position';
 import type {
   BoardEngine,
   BoardExchange,
@@ -34,7 +35,7 @@ const questionName = (key: string): string => `key ${key}`;
 export class SimulatedBoard implements BoardEngine {
   readonly faults = ALL_FAULTS;
   readonly clock: SimulatedClock;
-  readonly history: SimulatedHistory;
+  readonly #history: SimulatedHistory;
   readonly #heartbeats: Lookup<Map<string, KnownHeartbeat>>;
   readonly #formerReplicas: Lookup<Map<string, string[]>>;
   #watched: readonly string[] = [];
@@ -43,11 +44,21 @@ export class SimulatedBoard implements BoardEngine {
   constructor(private readonly app: Deps) {
     const { ui } = app;
     this.clock = new SimulatedClock(app);
-    this.history = new SimulatedHistory(app);
+    this.#history = new SimulatedHistory(app);
     this.#heartbeats = new Lookup(ui);
     this.#formerReplicas = new Lookup(ui);
     const { questions } = ui;
-    ui.questions = () => ({ ...questions(), ...(isWhiteboard(app) && this.#questions()) });
+    ui.questions = () => ({ ...questions(), ...this.#questions() });
+  }
+
+  /** Undo and a replay would drop the later script of an example or a lesson. */
+  get history(): SimulatedHistory | undefined {
+    return isWhiteboard(this.app) ? this.#history : undefined;
+  }
+
+  get startOver(): (() => Promise<void>) | undefined {
+    const start = () => this.ui.go({ subject: WHITEBOARD, isFresh: true });
+    return isWhiteboard(this.app) ? start : undefined;
   }
 
   get run(): App['run'] {
@@ -60,8 +71,8 @@ export class SimulatedBoard implements BoardEngine {
 
   watch(keys: readonly string[]): void {
     const isKnown = keys.every((key) => this.#watched.includes(key));
+    if (keys.length + this.#watched.length > 0) this.ui.wanted = [...keys];
     this.#watched = keys;
-    this.ui.wanted = [...keys];
     if (!isKnown) void this.app.session.pull();
   }
 
@@ -155,17 +166,24 @@ export class SimulatedBoard implements BoardEngine {
     return this.#formerReplicas.get(JSON.stringify([this.run.epoch, from_ms, keys]), read);
   }
 
-  send({ kind, quorum, ...request }: BoardRequest): Promise<void> {
-    return this.act([{ [kind]: { ...request, [kind === 'get' ? 'r' : 'w']: quorum } }]);
+  positionOf(text: string): Promise<number> {
+    return typedPosition(this.app, text);
   }
 
-  async act([first, ...further]: readonly Command[]): Promise<void> {
-    if (!first) return;
+  send({ kind, quorum, ...request }: BoardRequest): Promise<string> {
+    return this.#command([{ [kind]: { ...request, [kind === 'get' ? 'r' : 'w']: quorum } }]);
+  }
+
+  async act(commands: readonly Command[]): Promise<void> {
+    await this.#command(commands);
+  }
+
+  async #command([first, ...further]: readonly Command[]): Promise<string> {
+    const { actions } = this.app;
+    if (!first) return '';
+    // In a lesson, a command may begin a detour.
+    if (!isWhiteboard(this.app)) return actions.act(first, further);
     await this.clock.beforeAction();
-    await this.app.actions.command(first, further, 'visitor');
-  }
-
-  startOver(): Promise<void> {
-    return this.ui.go({ subject: WHITEBOARD, isFresh: true });
+    return actions.command(first, further, 'visitor');
   }
 }

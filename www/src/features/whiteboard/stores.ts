@@ -8,7 +8,7 @@ import { type CopyStatement, copyStatements } from '../../ui/ring/label-statemen
 import { sign } from '../../ui/sign';
 import { SMALL_RING } from '../../ui/tint';
 import type { Board } from './board';
-import { keyNameOf } from './versions';
+import { keyNameOf } from './names';
 
 /** The marks of this many nodes fit beside a key's name. */
 const NARROW_MAX = 7;

@@ -1,13 +1,17 @@
 /** For unit tests: a whiteboard on the real simulator, without rendering. */
 
+import type { OpKind } from '../../engine/types';
 import { isWhiteboard } from '../../state/layout';
 import { plainText } from '../../state/node-marks';
 import { openApp } from '../../state/test-engine';
 import { startWhiteboard } from '../../state/whiteboard-runs';
+import type { Draft } from '../../ui/key-form/key-client';
 import { Board } from './board';
-import type { Client, Draft, Verb } from './clients';
+import type { Client } from './clients';
 import { insideOf } from './inside';
 import { SimulatedBoard } from './simulated';
+
+const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
 export async function openBoard() {
   const app = await openApp();
@@ -19,12 +23,20 @@ export async function openBoard() {
   ui.on('change', () => isWhiteboard(app) && board.update());
   ui.adjust({ subject: { kind: 'whiteboard' } });
   await startWhiteboard(app);
+  // A card sends without the test's knowledge, such as a delete after its get.
+  const begin = board.begin.bind(board);
+  board.begin = (request) => {
+    const begun = begin(request);
+    background.push(begun);
+    return begun;
+  };
 
   /** Reads what a rendering would, until the engine has answered all that this asks. */
   const settle = async (): Promise<void> => {
     do {
       await Promise.all(background.splice(0));
       await session.pull();
+      await nextTask();
       void [board.statement, insideOf(board), engine.clock.hasHop];
     } while (background.length > 0);
   };
@@ -33,9 +45,10 @@ export async function openBoard() {
     await settle();
   };
   /** Fills in a card, presses one of its buttons, and lets the request end. */
-  const send = async (client: Client, verb: Verb, draft: Partial<Draft> = {}, ms = 3000) => {
-    board.edit(client, draft);
-    await board.send(client, verb);
+  const send = async (client: Client, kind: OpKind, draft: Partial<Draft> = {}, ms = 3000) => {
+    board.card(client).edit(draft);
+    void board.card(client).send(kind);
+    await settle();
     await wait(ms);
   };
   await wait(1000);

@@ -39,14 +39,21 @@ function scriptOf({ app }: OpenBoard): Command[] {
 async function request(tab: OpenBoard, pick: Pick, step: number): Promise<void> {
   const { board } = tab;
   const client = pick(CLIENTS);
-  board.edit(client, { key: pick(KEYS), value: `item ${step}`, via: pick(board.members) });
-  const { merge, seen } = board.card(client);
-  const verb = merge ? 'merge' : pick(['put', 'put', 'put', 'get', 'get', 'delete'] as const);
+  const card = board.card(client);
+  const key = pick(KEYS);
+  card.edit({ key, value: `item ${step}`, via: pick(board.members) });
+  const kind = pick(['put', 'put', 'put', 'get', 'get', 'delete'] as const);
+  const seen = tab.app.run.snap?.ops.find(
+    (op) => op.client === client && op.key === key && op.outcome === 'ok',
+  );
+  // A delete that has no context begins with a get.
+  const isRead = !card.union && (kind === 'get' || (kind === 'delete' && !seen));
   const { r, w } = board.quorums;
-  await board.send(client, verb);
+  void (card.union ? card.sendUnion() : card.send(isRead ? 'get' : kind));
+  await tab.settle();
   const { put, get, delete: removal } = scriptOf(tab).at(-1) ?? {};
-  expect(put ?? get ?? removal).toMatchObject(get ? { client, r } : { client, w });
-  if (!get) expect((put ?? removal)?.context).toBe(seen?.id);
+  expect(isRead ? get : (put ?? removal)).toMatchObject(isRead ? { client, r } : { client, w });
+  if (!isRead) expect((put ?? removal)?.context).toBe(seen?.id);
 }
 
 async function act(tab: OpenBoard, pick: Pick, step: number): Promise<void> {
@@ -97,15 +104,20 @@ const replicasOf = (sim: Sim, key: string): string[] => {
 
 function checkCards(tab: OpenBoard, sim: Sim): void {
   for (const client of CLIENTS) {
-    const { key } = tab.board.draft(client);
+    const { key, result, client: memory } = tab.board.card(client);
     const own = sim.ops().filter((op) => op.client === client && op.key === key);
-    const { seen, result } = tab.board.card(client);
-    expect(seen).toEqual(own.find(({ outcome }) => outcome === 'ok'));
+    expect(memory.lastSeen(key)).toEqual(own.find(({ outcome }) => outcome === 'ok'));
     const [op] = own;
-    if (op?.outcome !== 'ok') expect(result?.is).toBe(op?.outcome);
-    else if (op.kind === 'get')
-      expect(result).toEqual({ is: 'read', versions: op.versions, isStale: Boolean(op.stale) });
-    else if (result?.is !== 'lost') expect(result?.is).toBe('saved');
+    if (op?.outcome !== 'ok') {
+      expect(result?.is).toBe(op && (op.outcome === 'pending' ? 'pending' : 'failed'));
+    } else if (op.kind === 'get') {
+      const values = op.versions.filter(({ deleted }) => !deleted).map(({ value }) => value);
+      const { length } = op.versions;
+      const read =
+        length > 1 && values.length > 0 ? `${length} siblings` : (values[0] ?? 'nothing');
+      // The card shortens a long merge.
+      expect(result?.text).toContain(`${op.stale ? 'Stale read' : 'Read'}: ${read}`.slice(0, 24));
+    } else if (result?.is !== 'lost') expect(result?.is).toBe('saved');
     else expect(sim.key(key).alive).not.toContainEqual(op.versions[0]);
   }
 }

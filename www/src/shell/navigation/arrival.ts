@@ -2,7 +2,7 @@
 
 import type { App } from '../../state/app';
 import { screensOf } from '../../state/content/screens';
-import type { Subject } from '../../state/content/subject';
+import { type Subject, WHITEBOARD } from '../../state/content/subject';
 import type { Destination, LayoutName } from '../../state/place';
 import { type KeptRun, sourceOf } from '../../state/runs';
 import type { Visit, Visits } from '../../state/visits';
@@ -36,7 +36,8 @@ function defaultSubject(
     return page || (UNNAMED.includes(visit.subject.kind) && isAsAsked);
   });
   if (latest) return latest.subject;
-  if (view || layout === 'explore') return { kind: 'six-nodes' };
+  if (view) return { kind: 'six-nodes' };
+  if (layout === 'explore') return WHITEBOARD;
   return { kind: ui.chosenLayout === 'explore' ? 'shop' : 'first-minute' };
 }
 

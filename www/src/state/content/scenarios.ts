@@ -15,7 +15,7 @@ export interface ScenarioJson {
   [field: string]: unknown;
 }
 
-/** The cart that the desk offers, and that the story is about. */
+/** The cart that a card offers, and that the story is about. */
 export const CART = 'cart:ann';
 
 /**

@@ -31,7 +31,8 @@ function recordingClient() {
 test('a context belongs to one client and key, and does not cross a partition', async () => {
   const { client, sent, situation, put } = recordingClient();
   expect([client.sides, await put()]).toEqual([[], [undefined, undefined]]);
-  expect(await put({ chosenNode: 'D' })).toEqual(['D', 'r0']);
+  client.draft.via = 'D';
+  expect(await put()).toEqual(['D', 'r0']);
   situation.sides = [['E'], [...'AB'], [...'CD']];
   situation.actions = [
     { kind: 'cut', nodes: ['D'], from_ms: 0, to_ms: 2 },
@@ -41,7 +42,8 @@ test('a context belongs to one client and key, and does not cross a partition', 
   ];
   expect(client.sides.map(({ label }) => label)).toEqual(['A and B', 'C and D', 'E']);
   expect(await put()).toEqual(['B', 'r1']);
-  expect(await put({ chosenSide: 'D', chosenNode: '' })).toEqual(['C', 'r1']);
+  client.draft.via = '';
+  expect(await put({ chosenSide: 'D' })).toEqual(['C', 'r1']);
   expect(await put()).toEqual(['C', 'r3']);
   sent[0].outcome = 'timeout';
   expect(await put()).toEqual(['C', 'r3']);

@@ -41,3 +41,9 @@ export function focusSoon({ currentTarget }: Event, selector: string): void {
   const root = (currentTarget as Element).getRootNode() as ShadowRoot;
   requestAnimationFrame(() => root.querySelector<HTMLElement>(selector)?.focus());
 }
+
+/** Like `focusSoon`, but within the card of the control that has the event. */
+export function focusInCard({ currentTarget }: Event, selector: string): void {
+  const card = (currentTarget as Element).closest('form');
+  requestAnimationFrame(() => card?.querySelector<HTMLElement>(selector)?.focus());
+}

@@ -3,6 +3,7 @@
 import { html, type TemplateResult } from 'lit';
 import type { OpView, Version } from '../../engine/types';
 import { merged, shortened } from '../../state/text';
+import type { Receipt } from '../../state/whiteboard';
 import { visible } from '../invisible';
 import type { Metadata } from './key-client';
 import { textBox } from './key-controls';
@@ -16,7 +17,7 @@ const living = (versions: readonly Version[]): Version[] => versions.filter((it)
 /** The page receives only the beginning of a binary value, and can write only text. */
 export const isBinary = ({ value }: Version): boolean => typeof value === 'object';
 
-export function isPlainList({ value, metadata = {} }: Version): boolean {
+function isPlainList({ value, metadata = {} }: Version): boolean {
   const hasOtherType = Object.entries(metadata).some(
     ([name, type]) => name.toLowerCase() === 'content-type' && !PLAIN_TYPE.test(type),
   );
@@ -42,6 +43,23 @@ export function metadataChoices(versions: readonly Version[]): MetadataChoice[] 
     return { name, options, picked: values.length === 1 ? values[0] : undefined };
   });
 }
+
+export interface Content {
+  value: string;
+  metadata: Metadata;
+}
+
+/** Returns the union of siblings, unless the visitor would have something to decide. */
+export function unionOf(versions: readonly Version[]): Content | undefined {
+  const choices = metadataChoices(versions);
+  const isPlain = living(versions).every(isPlainList);
+  if (!isPlain || choices.some(({ picked }) => picked === undefined)) return undefined;
+  const entries = choices.map(({ name, picked }) => [name, picked ?? '']);
+  return { value: merged(versions), metadata: Object.fromEntries(entries) };
+}
+
+export const hasSiblings = ({ versions }: Pick<Receipt, 'versions'>): boolean =>
+  versions.length > 1 && living(versions).length > 0;
 
 export class Merge {
   value: string;
@@ -72,7 +90,7 @@ export class Merge {
   }
 
   /** Returns what to write. Throws if the visitor has not decided everything. */
-  content(): { value: string; metadata: Metadata } {
+  content(): Content {
     if (!this.value && this.get.versions.some(({ value }) => value)) {
       throw new Error('The merged value is empty. Type one, or cancel and keep a sibling.');
     }

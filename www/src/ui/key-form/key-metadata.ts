@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { shortened } from '../../state/text';
 import { visible } from '../invisible';
 import type { Metadata } from './key-client';
-import { focusSoon, textBox } from './key-controls';
+import { focusInCard, textBox } from './key-controls';
 
 export interface Pair {
   name: string;
@@ -109,7 +109,7 @@ export class MetadataFields {
     const add = (event: Event) => {
       this.pairs.push({ name: '', value: '' });
       this.changed();
-      focusSoon(event, '.key-pair:last-child textarea');
+      focusInCard(event, '.key-pair:last-child textarea');
     };
     return html`<button type="button" class="btn" aria-label="Add a pair" title="Add a pair" @click=${add}>+</button>`;
   }

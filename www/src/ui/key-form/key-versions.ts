@@ -39,7 +39,7 @@ function valueLine(version: Version): TemplateResult {
     ${base64.length > BASE64_CHARS_MAX ? folded(summary, base64) : nothing}`;
 }
 
-function metadataLines({ metadata = {} }: Version): TemplateResult {
+export function metadataLines({ metadata = {} }: Version): TemplateResult {
   const pairs = Object.entries(metadata);
   const line = ([name, value]: [string, string]) =>
     html`<p>metadata <code translate="no">${shortened(visible(name))}</code>:
@@ -64,7 +64,9 @@ export function versionList(
       ${differences[index] ? html`<p>${differences[index]}</p>` : nothing} ${metadataLines(version)}
       <p>vector clock <code>${clockText(version.clock)}</code></p></div> ${button}</li> `;
   };
-  return versions.length > 0 ? html`<ul>${versions.map(item)}</ul>${actorLine(versions)}` : nothing;
+  return versions.length > 0
+    ? html`<ul class="key-versions">${versions.map(item)}</ul>${actorLine(versions)}`
+    : nothing;
 }
 
 /** Says how to get a binary value whole. `address` is that of the keys. */

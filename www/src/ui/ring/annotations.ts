@@ -75,13 +75,16 @@ export function centreRoom(g: Geometry, { x, y }: Point = ORIGIN): Box {
 
 const newsSize = (g: Geometry): number => Math.max(centreSize(g), g.s / 17);
 
+/** With `copies`, neither clients nor the key have a label: the whiteboard has its own. */
+export type Labelling = 'none' | 'copies' | 'all';
+
 /** Appends the space that it uses to `taken`. */
 export function annotations(
   app: Deps,
   g: Geometry,
   view: KeyView | null,
   taken: Box[],
-  mayLabel: boolean,
+  labelling: Labelling,
 ) {
   const focus = focusOf(app.run, view?.key ?? '', g.plain);
   const transfers = g.isSmall ? transfersIn(app, focus) : null;
@@ -89,12 +92,12 @@ export function annotations(
   // The centre is always reserved, so that labels do not move when it fills.
   for (const centre of g.split?.centres ?? [ORIGIN]) taken.push(centreRoom(g, centre));
   if (g.isSmall) taken.push(...pathBoxes(g, app.ui?.spotlight));
-  const hasLabels = mayLabel && g.isSmall && (g.plain || hasWords(g));
+  const hasLabels = labelling !== 'none' && g.isSmall && (g.plain || hasWords(g));
   // In Explore, screen readers get the same data from the inspector and the tables.
   return svg`<g class="annotations" aria-hidden=${!g.plain}>${
     transfers?.total || app.ui?.spotlight ? nothing : activity(app, g, focus, size)
   } ${transfers ? drawTransfers(g, transfers, size, taken) : nothing}
-    ${hasLabels ? labels(app, g, view, { ...focus, transfers }, taken) : nothing}</g>`;
+    ${hasLabels ? labels(app, g, view, { ...focus, transfers, labelling }, taken) : nothing}</g>`;
 }
 
 /** Returns the room that the arrows of a story need in any of its steps. */
@@ -182,7 +185,7 @@ interface Pending extends Request {
   line?(placed: Placed): SVGTemplateResult | undefined;
 }
 
-type Shown = Focus & { transfers: Transfers | null };
+type Shown = Focus & { transfers: Transfers | null; labelling: Labelling };
 
 /** With `isShared`, nodes that store the same have one card. */
 type Fit = Omit<Style, 'isShort'> & { isShared?: boolean };
@@ -240,9 +243,7 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
   };
 
   const { ops = [], live } = run.snap ?? {};
-  // The whiteboard has its clients beside the ring, and names its keys by itself.
-  const isWhiteboard = app.ui?.place.subject.kind === 'whiteboard' && app.ui.place.draft === null;
-  const requests = isWhiteboard ? [] : ops;
+  const requests = focus.labelling === 'all' ? ops : [];
   const clients = clientLabels(
     requests.filter((op) => op.key === view?.key && isShown(g, run.nodeIndex(op.via ?? ''))),
     live !== undefined,
@@ -272,7 +273,7 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
     });
   }
 
-  if (view && !isWhiteboard) {
+  if (view && focus.labelling === 'all') {
     const text = `${isShop(run) ? view.key : keyText(view, run.snap?.ring, run.labels)} ↻`;
     const label = set({ of: 'Hash', look: 'bare', lines: [{ kind: 'role', text }] }, 1.1);
     const place = (placer: Placer) => placer.beside(keyAt(g, view.angle), 14 * g.k + 4, label);

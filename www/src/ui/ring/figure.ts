@@ -18,7 +18,7 @@ import { textScale } from '../text-scale';
 import { SMALL_RING } from '../tint';
 import type { NodeAction } from '../view';
 import { onEachRing } from './activity';
-import { annotations, centreBox } from './annotations';
+import { annotations, centreBox, type Labelling } from './annotations';
 import { drawBeliefs } from './beliefs';
 import { RANKS } from './crowd';
 import { drawCuts } from './cuts';
@@ -182,9 +182,8 @@ export class RingFigure {
   /** Opens an example of a count on one side of a partition. */
   protected openCount?: OpenCount;
 
-  /** Whether cards stand beside the nodes. */
-  protected get hasLabels(): boolean {
-    return true;
+  protected get labelling(): Labelling {
+    return 'all';
   }
 
   protected sceneChanges(_real: number, _scene: Scene, _snap: Snapshot): Partial<Scene> {
@@ -361,7 +360,7 @@ export class RingFigure {
       this.#layer?.spotlight(g),
       isOverview && snap.health && !view
         ? nothing
-        : annotations(this.#app, g, view, taken, this.hasLabels),
+        : annotations(this.#app, g, view, taken, this.labelling),
       detection?.drawing,
       shop?.aboveNodes(g, view),
     ];

@@ -1,0 +1,87 @@
+/** The choices of a card: its node, its side of a partition, its client and its context. */
+
+import { html, nothing, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { CLIENTS, type ContextChoice, type KeyClient, type KeyRing } from './key-client';
+import { textOf } from './key-controls';
+import { contextLabel } from './key-result';
+
+const CONTEXTS_MAX = 8;
+
+const option = (value: string, label: string, isChosen: boolean): TemplateResult =>
+  html`<option value=${value} .selected=${live(isChosen)}>${label}</option>`;
+
+export function nodeField(client: KeyClient, ring: KeyRing): TemplateResult {
+  const { node } = client;
+  const nodes = ring.nodeChoice?.members() ?? ['', ...client.nodes];
+  const choose = (event: Event): void => {
+    client.draft.via = textOf(event);
+    ring.changed();
+  };
+  // The brackets let a typed A choose that node.
+  return html`<label class="key-via"><span>via</span><select translate="no" aria-label="via"
+    @change=${choose}>${nodes.map((one) => option(one, one || '(any)', one === node))}</select></label>`;
+}
+
+/** Says that the card's node cannot serve it, and offers one that can. */
+export function outageLine(client: KeyClient, ring: KeyRing): TemplateResult | typeof nothing {
+  const outage = ring.nodeChoice?.outage(client.node);
+  if (!outage) return nothing;
+  const [other] = client.nodes;
+  const choose = ({ currentTarget }: Event): void => {
+    (currentTarget as Element).closest('form')?.querySelector('select')?.focus();
+    client.draft.via = other ?? '';
+    ring.changed();
+  };
+  const offer = html`<button type="button" class="btn" @click=${choose}>Use ${other}</button>`;
+  return html`<p class="key-outage"><span>${outage}</span>${other ? offer : nothing}</p>`;
+}
+
+export function sideField(
+  client: KeyClient,
+  ring: KeyRing,
+  onKey: (event: KeyboardEvent) => void,
+): TemplateResult | typeof nothing {
+  const choose = (event: Event): void => {
+    client.chosenSide = textOf(event);
+    ring.changed();
+  };
+  const sides = client.sides.map(
+    ({ label, nodes, isChosen }) => html`<label><input type="radio" name="side"
+      value=${nodes[0] ?? ''} .checked=${isChosen} @change=${choose} @keydown=${onKey} />${label}</label>`,
+  );
+  if (sides.length === 0) return nothing;
+  return html`<div class="key-sides" role="radiogroup" aria-label="Side of the partition"><span>Side</span>${sides}</div>`;
+}
+
+export function clientField(client: KeyClient, ring: KeyRing): TemplateResult {
+  const choose = (event: Event): void => {
+    client.chosenName = textOf(event);
+    ring.changed();
+  };
+  return html`<label class="key-field"><span>Client</span><select @change=${choose}
+    >${CLIENTS.map((name) => option(name, name, name === client.name))}</select></label>`;
+}
+
+export function contextField(client: KeyClient, ring: KeyRing): TemplateResult {
+  const others = client.contextsOf(client.draft.key).slice(0, CONTEXTS_MAX);
+  const choices: [ContextChoice, string][] = [
+    [{ is: 'own' }, 'The latest response'],
+    [{ is: 'none' }, 'None: a blind write'],
+    ...others.map((one): [ContextChoice, string] => [
+      { is: 'other', id: one.id },
+      contextLabel(one),
+    ]),
+  ];
+  const choose = ({ target }: Event): void => {
+    const [context] = choices[(target as HTMLSelectElement).selectedIndex] ?? [];
+    if (context) client.chosenContext = context;
+    ring.changed();
+  };
+  const chosen = JSON.stringify(client.chosenContext);
+  const options = choices.map(([context, label]) =>
+    option(label, label, JSON.stringify(context) === chosen),
+  );
+  return html`<label class="key-field"><span>Context</span><select
+    title="The next write supersedes the versions of this response" @change=${choose}>${options}</select></label>`;
+}
