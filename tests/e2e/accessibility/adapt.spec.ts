@@ -184,7 +184,7 @@ test('when the worker that draws fails, the page says so and goes on', async ({ 
   await expect(page.getByRole('alert')).toContainText(/cannot be drawn.*out of ink/);
   await ring.put('milk', 'A');
   await ring.hurry();
-  await ring.accepted(/p1.*accepted/s);
+  await ring.responded('Saved');
 });
 
 test.describe('where no worker can draw', () => {
@@ -219,7 +219,7 @@ test.describe('at 400% zoom', () => {
   test('everything is reached by scrolling down only', async ({ page }) => {
     const ring = await Playground.openRunning(page);
     const sheet = page.getByRole('tablist', { name: 'Details' });
-    for (const tab of ['Guide', 'Actions', 'Inspect', 'Checks']) {
+    for (const tab of ['Guide', 'Ann', 'Stores', 'Ring']) {
       await sheet.getByRole('tab', { name: tab }).press('Enter');
       await expect(sheet.getByRole('tab', { name: tab })).toHaveAttribute('aria-selected', 'true');
       const beyond = await page.evaluate(() => {
@@ -242,13 +242,13 @@ test.describe('at 400% zoom', () => {
       expect(beyond, tab).toEqual([]);
     }
     // The last control of the page comes into view.
-    await sheet.getByRole('tab', { name: 'Actions' }).press('Enter');
-    await ring.button('Send').scrollIntoViewIfNeeded();
-    await expect(ring.button('Send')).toBeInViewport();
+    await sheet.getByRole('tab', { name: 'Ann' }).press('Enter');
+    await ring.button('Put').scrollIntoViewIfNeeded();
+    await expect(ring.button('Put')).toBeInViewport();
     await ring.button('Next').scrollIntoViewIfNeeded();
     await expect(ring.button('Next')).toBeInViewport();
-    await ring.button('Send').press('Enter');
-    await ring.accepted(/p1/);
+    await ring.button('Put').press('Enter');
+    await ring.responded(/Saving|Saved/);
     // What opens over the page has its last button in reach as well.
     await ring.button('Keyboard shortcuts').press('Enter');
     await ring.button('Close').scrollIntoViewIfNeeded();

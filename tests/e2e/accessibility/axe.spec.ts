@@ -50,9 +50,8 @@ for (const width of [1440, 900, 390]) {
       expect(await violations(page, { rules: ['color-contrast'] }), theme).toEqual([]);
     }
     // All that opens: the cut's form, the guide, keys.
-    if (width < 720) await page.getByRole('tab', { name: 'Actions' }).press('Enter');
+    if (width < 720) await page.getByRole('tab', { name: 'Ring', exact: true }).press('Enter');
     await ring.button('Partition…').press('Enter');
-    if (width === 900) await ring.button('Guide').press('Enter');
     await ring.button('Keyboard shortcuts').press('Enter');
     expect(await violations(page), 'opened').toEqual([]);
     // What takes the place of one of them.

@@ -19,8 +19,8 @@ async function everywhere({ resize, press, checkControls }: Tools, grid: typeof 
   for (const width of grid.widths) {
     for (const [i, height] of grid.heights.entries()) {
       resize({ width, height });
-      const others = i === 0 ? ['Guide', 'Inspect', 'Checks'] : [];
-      for (const tab of width < 720 ? [...others, 'Actions'] : ['']) {
+      const others = i === 0 ? ['Guide', 'Bob', 'Stores', 'Ring'] : [];
+      for (const tab of width < 720 ? [...others, 'Ann'] : ['']) {
         if (tab) await press(RegExp(`^${tab}$`), '[role=tab]');
         await checkControls(`${width} by ${height} ${tab}`);
       }
@@ -37,16 +37,17 @@ test('every control can be pressed at every size, in the middle of a story', asy
   const ring = await Playground.openRunning(page);
   await ring.hurry();
   await ring.put('milk', 'B');
-  await ring.accepted(/p1.*accepted/s);
+  await ring.responded('Saved');
   const name = await ring.replica(1);
   await ring.node(name).click();
   await ring.button(`Kill ${name}`).click();
-  await ring.put('milk, eggs', '');
+  const via = name === 'B' ? 'C' : 'B';
+  await ring.put('milk, eggs', via);
   await expect(
     page.getByRole('button', { name: /^Node [A-F], up, .*[1-9]\d* hints?/ }),
   ).toBeVisible();
-  await ring.get('');
-  await ring.accepted(/g1.*version/s);
+  await ring.get(via);
+  await ring.responded('Read: ');
   await ring.button('Pause').click();
   await sweep(page, GRID, everywhere);
 });

@@ -47,7 +47,7 @@ test('Space holds time, a full stop steps on, a comma steps back', async ({ page
 
 test('no letter acts while somebody types', async ({ page }) => {
   const ring = await Playground.openRunning(page);
-  const value = page.getByRole('textbox', { name: 'value' });
+  const value = ring.card.getByRole('textbox', { name: 'Value' });
   await value.fill('');
   await value.pressSequentially('k ,.?');
   await expect(value).toHaveValue('k ,.?');
@@ -89,15 +89,13 @@ async function tabTo(goal: Locator, key: string): Promise<void> {
 
 test('Tab reaches the speed, and all that makes and merges siblings', async ({ page }) => {
   const ring = await Playground.open(page);
-  const choice = (name: string) => page.getByRole('combobox', { name });
-  const field = (name: string) => page.getByRole('textbox', { name });
-  const answered = async (text: RegExp) => {
-    await expect(ring.answers.first()).toContainText(text.source.slice(0, 2));
+  const card = (name: string) => page.getByRole('group', { name, exact: true });
+  const answered = async (client: string, response: string) => {
+    await ring.responded(/…/, card(client));
     await ring.advance(3000);
-    await ring.accepted(text);
+    await ring.responded(response, card(client));
   };
   await tabTo(page.locator('.ring [tabindex="0"]'), ']');
-  await tabTo(ring.button('Speed and steps'), 'Enter');
   const speed = page.getByRole('slider', { name: 'Speed' });
   await expect(speed).toHaveAttribute('aria-valuetext', /200 ms/);
   await page.keyboard.press('[');
@@ -106,23 +104,20 @@ test('Tab reaches the speed, and all that makes and merges siblings', async ({ p
   await tabTo(ring.button('Partition…'), 'Enter');
   for (const name of 'ABC') await tabTo(ring.button(`Side of node ${name}`), 'Space');
   await tabTo(ring.button('Partition'), 'Enter');
-  for (const [via, value, answer] of [
-    ['B', 'jam', /p1.*accepted/s],
-    ['F', 'tea', /p2.*accepted/s],
+  for (const [client, via, value] of [
+    ['Ann', 'B', 'jam'],
+    ['Bob', 'F', 'tea'],
   ] as const) {
-    await tabTo(choice('via'), via);
-    await tabTo(field('value'), 'ControlOrMeta+a');
+    await tabTo(card(client).getByRole('combobox', { name: 'via' }), via);
+    await tabTo(card(client).getByRole('textbox', { name: 'Value' }), 'ControlOrMeta+a');
     await page.keyboard.type(`${value}\n`);
-    await answered(answer);
+    await answered(client, 'Saved');
   }
   await tabTo(ring.button('Heal all'), 'Enter');
   await expect(ring.button('Heal all')).toBeHidden();
   await ring.advance(30_000);
-  await tabTo(choice('operation'), 'ArrowDown');
-  await tabTo(field('key'), 'Enter');
-  await answered(/g1.*2 versions/s);
-  await tabTo(ring.button('Merge'), 'Enter');
-  await expect(field('value')).toHaveValue('jam, tea');
-  await tabTo(ring.button('Send'), 'Enter');
-  await answered(/p3.*accepted/s);
+  await tabTo(card('Ann').getByRole('textbox', { name: 'Key' }), 'Enter');
+  await answered('Ann', '2 siblings');
+  await tabTo(ring.button('Merge into “jam, tea”'), 'Enter');
+  await answered('Ann', 'Saved');
 });

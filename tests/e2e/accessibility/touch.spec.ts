@@ -22,11 +22,11 @@ async function smallerThan(page: Page, least: number): Promise<string[]> {
 
 async function everywhere(page: Page, least: number): Promise<void> {
   const ring = await Playground.openRunning(page);
-  await expect(ring.button('Send')).toBeVisible();
+  await expect(ring.card).toBeVisible();
   expect(await smallerThan(page, least), 'on opening').toEqual([]);
   await ring.put('milk', 'A');
   await ring.hurry();
-  await ring.accepted(/p1.*accepted/s);
+  await ring.responded('Saved');
   expect(await smallerThan(page, least), 'with an answer').toEqual([]);
   await ring.node('C').click();
   await expect(page.getByRole('heading', { name: 'Node C' })).toBeVisible();
@@ -37,15 +37,14 @@ async function everywhere(page: Page, least: number): Promise<void> {
   await expect(page.getByRole('dialog')).toBeVisible();
   expect(await smallerThan(page, least), 'with the keys').toEqual([]);
   await page.keyboard.press('Escape');
-  const tab = (name: string) => page.getByRole('tab', { name, exact: true });
-  if (await tab('Actions').isVisible()) await tab('Actions').click();
+  await ring.show('Ring');
   await ring.button('Partition…').click();
   expect(await smallerThan(page, least), 'with the cut').toEqual([]);
   await ring.button('Cancel').click();
   await ring.button('Load…').click();
   expect(await smallerThan(page, least), 'with a load').toEqual([]);
   await ring.button('Cancel').click();
-  if (await tab('Actions').isVisible()) await tab('Inspect').click();
+  await ring.show('Stores');
   await page.getByText('More faults').click();
   expect(await smallerThan(page, least), 'with the rarer faults').toEqual([]);
   await page.getByRole('button', { name: /^Scenario: / }).click();
@@ -54,7 +53,7 @@ async function everywhere(page: Page, least: number): Promise<void> {
   await page.keyboard.press('Escape');
   const sheet = page.getByRole('tablist', { name: 'Details' });
   if ((await sheet.count()) === 0) return;
-  for (const tab of ['Guide', 'Inspect', 'Checks', 'Actions']) {
+  for (const tab of ['Guide', 'Ann', 'Bob', 'Stores', 'Ring']) {
     await sheet.getByRole('tab', { name: tab }).click();
     expect(await smallerThan(page, least), tab).toEqual([]);
   }
@@ -70,15 +69,15 @@ test.describe('on a phone', () => {
     await ring.node('C').tap();
     await ring.button('Kill C').tap();
     await expect(ring.node('C')).toHaveAccessibleName(/crashed/);
-    await page.getByRole('tab', { name: 'Actions' }).tap();
+    await page.getByRole('tab', { name: 'Ann' }).tap();
     await (await speedSlider(page)).fill('800');
-    await ring.button('Send').tap();
-    await ring.accepted(/p1.*accepted/s);
+    await ring.button('Put').tap();
+    await ring.responded('Saved');
   });
 
-  test('what has no room in the bars stands in the guide', async ({ page }) => {
+  test('what has no room in the bars stands in a tab', async ({ page }) => {
     const ring = await Playground.openRunning(page);
-    await page.getByRole('tab', { name: 'Guide' }).tap();
+    await page.getByRole('tab', { name: 'Ring', exact: true }).tap();
     await expect(ring.button(/^Settings: N 3 R 2 W 2/)).toBeVisible();
     await speedSlider(page);
     await ring.button('round').tap();

@@ -17,31 +17,26 @@ for (const [width, height] of [
 ] as const) {
   test(`at ${width} pixels Explore opens with few controls`, async ({ page }) => {
     await page.setViewportSize({ width, height });
-    for (const address of ['/?explore', SIX_NODES]) {
-      await Playground.open(page, address);
-      const isBehindTab = address === SIX_NODES && width < 720;
-      const ready = isBehindTab ? page.getByRole('form') : page.getByTestId('status');
-      await expect(ready).toBeAttached();
-      // The entries of the key are read as text.
-      const rows = await controlsIn(page, '.mark-key').count();
-      // A phone adds its tabs to the request form.
-      const limit = isBehindTab ? 28 : 27;
-      expect((await controlsIn(page, '.app').count()) - rows, address).toBeLessThanOrEqual(limit);
-      await expect(controlsIn(page, '.view')).toHaveCount(
-        await controlsIn(page, '.view > .mark-key').count(),
-      );
-    }
+    await Playground.open(page, '/?explore');
+    await expect(page.getByTestId('status')).toBeAttached();
+    // The entries of the key are read as text.
+    const rows = await controlsIn(page, '.mark-key').count();
+    expect((await controlsIn(page, '.app').count()) - rows).toBeLessThanOrEqual(27);
+    await expect(controlsIn(page, '.view')).toHaveCount(
+      await controlsIn(page, '.view > .mark-key').count(),
+    );
   });
 }
 
 test('the legend, the checks and the details of time appear on request', async ({ page }) => {
   // The legend lists the types of the messages that have been sent.
-  const ring = await Playground.openRunning(page);
+  await page.goto(SIX_NODES);
+  const ring = new Playground(page);
   for (const [opener, detail] of [
     [ring.button('Legend'), page.getByRole('list', { name: 'Message types' })],
+    [ring.button('Inspector'), page.getByRole('tablist', { name: 'Inspect' })],
     [page.getByRole('heading', { name: /^Checks/ }), page.getByRole('list', { name: 'Checks' })],
-    [ring.button('Speed and steps'), page.getByRole('slider', { name: 'Speed' })],
-    [ring.node('A'), page.getByRole('tablist', { name: 'Inspect' })],
+    [ring.button('Timeline'), page.getByRole('slider', { name: 'Speed' })],
   ] as const) {
     await expect(detail).toBeHidden();
     await opener.click();

@@ -4,22 +4,21 @@ import { expect } from '@playwright/test';
 import { test } from '../support/light';
 import { Playground, showView, speedSlider } from '../support/page';
 
-test('a delete is sent from the desk, and its tombstone is seen at every replica', async ({
+test('a delete is sent from a card, and its tombstone is seen at every replica', async ({
   page,
 }) => {
   const ring = await Playground.openRunning(page);
   await (await speedSlider(page)).fill('800');
   await ring.put('milk', 'A');
-  await ring.accepted(/p1.*accepted/s);
-  await page.getByRole('combobox', { name: 'operation' }).selectOption('delete');
-  await expect(page.getByLabel('context')).toHaveValue('p1');
-  await ring.button('Send').click();
-  await ring.accepted(/d1.*delete via A.*accepted/s);
+  await ring.responded('Saved');
+  await ring.card.getByRole('button', { name: 'More' }).click();
+  await ring.send('Delete');
+  await ring.responded('cart:ann was deleted. The delete supersedes “milk”.');
   const panel = page.getByRole('tabpanel', { name: 'Key' });
   await expect(panel.locator('.rr').filter({ hasText: 'deleted' })).toHaveCount(3);
   await expect(panel).toContainText('A delete writes a tombstone');
   await ring.get('B');
-  await ring.accepted(/g1.*0 versions/s);
+  await ring.responded('cart:ann was not found');
 });
 
 test('in a ring that suspects by phi, a node tells its phi of each other', async ({ page }) => {

@@ -27,7 +27,7 @@ test('with 200 nodes the page goes on, and answers to what is done', async ({ pa
   await expect(ring.node('B')).toHaveAccessibleName(/crashed/);
   await ring.put('milk', 'A');
   await ring.hurry();
-  await ring.accepted(/p1.*accepted/s);
+  await ring.responded('Saved');
   await ring.button('Pause').click();
   await expect(ring.button('Play')).toBeVisible();
 });

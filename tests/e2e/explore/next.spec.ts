@@ -61,7 +61,7 @@ test('where nothing is to come the page says so, and an act makes a next beat', 
   await animations(page, 'skip');
   await ring.put('milk', 'A');
   await ring.button('Next').click();
-  await ring.accepted(/p1.*accepted/s);
+  await ring.responded('Saved');
 });
 
 test('who acts in the past can return to the old future, also after a reload', async ({ page }) => {
@@ -108,7 +108,7 @@ test('a new seed keeps the run before', async ({ page }) => {
   await newSeed(page);
   const back = page.getByRole('button', { name: 'A cart in six places', exact: true });
   await back.click();
-  await ring.accepted(/p1/);
+  await ring.responded(/Saving|Saved/);
   expect(await face(page, (face) => face.scenario())).toContain('mallard-42');
 });
 

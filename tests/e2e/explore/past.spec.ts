@@ -60,6 +60,6 @@ test('on a phone the pace is one tap away, and the ring can have the page', asyn
   const before = await wide();
   await ring.button('Details').click();
   await expect.poll(wide).toBeGreaterThan(before * 1.2);
-  await page.getByRole('tab', { name: 'Actions', exact: true }).click();
-  await expect(ring.button('Send')).toBeVisible();
+  await page.getByRole('tab', { name: 'Ann', exact: true }).click();
+  await expect(ring.button('Put')).toBeVisible();
 });

@@ -90,7 +90,7 @@ test('random tokens of strategy 1 cut the ring into as many parts, and keys are 
   expect(Math.max(...widths)).toBeGreaterThan(2 * Math.min(...widths));
   await (await speedSlider(page)).fill('800');
   await ring.put('milk', 'A');
-  await ring.accepted(/p1.*accepted/s);
+  await ring.responded('Saved');
 });
 
 test('a write buffer is set, filled, and its node tells what a crash would take', async ({
@@ -132,11 +132,10 @@ async function twoBlindPuts(page: Page, versioning: string): Promise<string[]> {
   expect((await scenarioOf(page)).config.versioning).toBe(versioning);
   await (await speedSlider(page)).fill('800');
   await ring.put('milk', 'A');
-  await ring.accepted(/p1.*accepted/s);
-  await page.getByLabel('value').fill('tea');
-  await page.getByLabel('context').selectOption('');
-  await ring.button('Send').click();
-  await ring.accepted(/p2.*accepted/s);
+  await ring.responded('Saved');
+  const bob = page.getByRole('group', { name: 'Bob' });
+  await ring.put('tea', 'A', bob);
+  await ring.responded('Saved', bob);
   // The copies that W did not wait for are on their way.
   await expect
     .poll(() => page.getByRole('tabpanel', { name: 'Key' }).locator('.rr .chip').count())

@@ -328,6 +328,7 @@ test('a visitor stores a key, makes siblings across a partition, and merges them
   await send('Put', 'the key is empty');
   await field('Key').pressSequentially('café <b>');
   await expect(form.getByText('abfdc19608fad5ef69df39b0710dd06c')).toBeInViewport();
+  await ring.button('More').click();
   await field('Metadata name 1').fill('by=<i>');
   await send('Put', 'in its own field');
   await send('Get', 'café <b> was not found');
@@ -340,7 +341,9 @@ test('a visitor stores a key, makes siblings across a partition, and merges them
   await expect(form).toContainText(/an empty value\s+metadata by:\s+<i>, a=b\s+vector clock \w:1/);
   await expect(ring.button('Merge them…')).toBeHidden();
   await expect(page.locator('.label.stored').first()).not.toContainText('cart');
+  await ring.button('More').click();
   expect((await page.locator('.app').evaluate(wordsOnScreen)).count).toBeLessThanOrEqual(120);
+  await ring.button('More').click();
   await east('Cut off');
   for (const side of ['West', 'East']) {
     await form.getByRole('radio', { name: side }).check();

@@ -14,15 +14,15 @@ test('a node is clicked dead, the ring recovers, and a cut leaves siblings to me
   const ring = await Playground.open(page);
   // Virtual time passes only where the test says so, however slowly the machine clicks.
   await face(page, (it) => it.seek(0));
-  const answered = async (op: string, outcome: string) => {
-    await expect(ring.answers.first()).toContainText(`Operation ${op}`);
+  const bob = page.getByRole('group', { name: 'Bob' });
+  const answered = async (response: string, card = ring.card) => {
     await ring.advance(3000);
-    await ring.accepted(new RegExp(`${op}.*${outcome}`, 's'));
+    await ring.responded(response, card);
   };
 
   // A put finds its three nodes.
   await ring.put('milk', 'A');
-  await answered('p1', 'accepted');
+  await answered('Saved');
   const first = await ring.replica(1);
   expect(NAMES).toContain(first);
   const others = NAMES.filter((name) => name !== first);
@@ -36,7 +36,7 @@ test('a node is clicked dead, the ring recovers, and a cut leaves siblings to me
 
   // The next put is taken all the same, and somebody holds a hint for the dead node.
   await ring.put('milk, eggs', via);
-  await answered('p2', 'accepted');
+  await answered('Saved');
   const holder = page.getByRole('button', { name: /^Node [A-F], up, .*[1-9]\d* hints?/ });
   await expect(holder.first()).toBeVisible();
   const holderName = (await holder.first().getAttribute('aria-label'))?.charAt(5) ?? '';
@@ -57,13 +57,16 @@ test('a node is clicked dead, the ring recovers, and a cut leaves siblings to me
   await expect(page.getByRole('tabpanel')).toContainText('milk, eggs');
   await expect(page.getByRole('heading', { name: 'Newest version' })).toBeVisible();
 
+  await ring.get('F', bob);
+  await answered('Read: milk, eggs', bob);
+
   // A line drawn across the empty dial cuts the ring; each side takes a put.
   await cutBetween(ring, 'A', 'D');
   await expect(ring.button('Heal all')).toBeEnabled();
   await ring.put('milk, eggs, jam', 'B');
-  await answered('p3', 'accepted');
-  await ring.put('milk, eggs, tea', 'F');
-  await answered('p4', 'accepted');
+  await answered('Saved');
+  await ring.put('milk, eggs, tea', 'F', bob);
+  await answered('Saved', bob);
 
   // Healed, a get shows both; a put with its context leaves one.
   await ring.button('Heal all').click();
@@ -72,13 +75,11 @@ test('a node is clicked dead, the ring recovers, and a cut leaves siblings to me
   await ring.advance(30_000);
   await expect(holder).toHaveCount(0);
   await ring.get('A');
-  await answered('g1', '2 versions');
-  await ring.button('Merge').click();
-  await expect(page.getByLabel('context')).toHaveValue('g1');
-  await ring.button('Send').click();
-  await answered('p5', 'accepted');
+  await answered('2 siblings');
+  await ring.send(/^Merge into/);
+  await answered('Saved');
   await ring.get('A');
-  await answered('g2', '1 version');
+  await answered('Read: milk, eggs, jam, tea');
   await expect(page.getByRole('tabpanel')).toContainText('milk, eggs, jam, tea');
 });
 
@@ -120,26 +121,20 @@ test('a clogged link is drawn while it holds what is sent, and a heal ends it', 
   await expect(drawn).toHaveCount(0);
 });
 
-test('whichever node is dead, a put goes through one that is up, unless the dead one is chosen', async ({
+test('a card offers a running node in place of a dead one, which refuses a put', async ({
   page,
 }) => {
   const ring = await Playground.open(page);
-  for (const [i, name] of ['A', 'B', 'C', 'D', 'E', 'F'].entries()) {
-    await ring.node(name).click();
-    await ring.button(`Kill ${name}`).click();
-    await ring.button('Send').click();
-    await expect(ring.answers.first()).toContainText(`p${i + 1}`);
-    await ring.advance(3000);
-    await expect(ring.answers.first()).toContainText(/accepted/);
-    await expect(ring.answers.first()).not.toContainText(`via ${name}`);
-    await ring.node(name).click();
-    await ring.button(`Restart ${name}`).click();
-  }
-  await ring.node('B').click();
-  await ring.button('Kill B').click();
-  await ring.put('milk', 'B');
+  await ring.node('A').click();
+  await ring.button('Kill A').click();
+  await ring.put('milk', 'A');
   await ring.advance(3000);
-  await ring.accepted(/node B is down.*refused/s);
+  await ring.responded('Failed: rejected');
+  await expect(ring.card).toContainText('A is down');
+  await ring.button('Use B').click();
+  await ring.send('Put');
+  await ring.advance(3000);
+  await ring.responded('Saved');
   const [digest, again] = await face(page, async (it) => {
     const [{ now_ms }, before] = [await it.state(), await it.digest()];
     await it.load(await it.scenario());

@@ -54,7 +54,7 @@ test('a browser without workers plays on the page’s own thread', async ({ page
   const ring = await Playground.openRunning(page);
   await ring.hurry();
   await ring.put('milk', 'A');
-  await ring.accepted(/p1.*accepted/s);
+  await ring.responded('Saved');
 });
 
 test('a refused scenario leaves the old ring running and says what was found', async ({ page }) => {
@@ -118,7 +118,7 @@ test('a trap ends the engine, shows what is known, and the run can be handed on 
   const ring = await Playground.openRunning(page);
   await ring.hurry();
   await ring.put('milk', 'A');
-  await ring.accepted(/p1.*accepted/s);
+  await ring.responded('Saved');
   const clock = page.getByLabel('Virtual time');
   await expect.poll(async () => Number.parseFloat(await clock.innerText())).toBeGreaterThan(2);
   await ring.button('Pause').click();
@@ -230,7 +230,7 @@ for (const [opener, script] of [
     await expect(panel).toBeHidden();
     await ring.put('milk', 'A');
     await ring.hurry();
-    await ring.accepted(/p1.*accepted/s);
+    await ring.responded('Saved');
   });
 }
 

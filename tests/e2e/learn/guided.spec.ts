@@ -35,17 +35,17 @@ class Reader {
     await this.ring.button(act).click();
   }
 
-  async put(value: string, via = ''): Promise<void> {
+  async put(value: string, via = 'A'): Promise<void> {
     await this.#to('Actions');
     await this.ring.put(value, via);
   }
 
   async get(): Promise<void> {
     await this.#to('Actions');
-    await this.ring.get('');
+    await this.ring.get('A');
   }
 
-  async press(name: string): Promise<void> {
+  async press(name: string | RegExp): Promise<void> {
     await this.#to('Actions');
     await this.ring.button(name).click();
   }
@@ -97,15 +97,14 @@ for (const [width, height] of [
     await reader.next(/handed cart:ann off/, 20);
     await reader.get();
     await reader.next(/2 concurrent versions/, 20);
-    await reader.press('Merge');
-    await reader.press('Send');
+    await reader.press(/^Merge into/);
     await reader.next(/succeeded/);
     await reader.done(7);
   });
 }
 
 for (const width of [900, 390]) {
-  test(`at ${width} pixels the guide is folded, and what to do next is still in sight`, async ({
+  test(`at ${width} pixels what to do next is in sight`, async ({
     page,
   }) => {
     await page.setViewportSize({ width, height: 800 });
@@ -119,12 +118,11 @@ for (const width of [900, 390]) {
     await expect(first).toBeVisible();
     await reader.act('C', 'Kill C');
     await expect(first).toBeHidden();
-    await expect(page.getByText('C is down. Now press Send to write the cart.')).toBeVisible();
-    await reader.press('Send');
-    await expect(ring.answers.first()).toContainText('p1');
+    await expect(page.getByText('C is down. Now press Put to write the cart.')).toBeVisible();
+    await reader.put('milk');
     await ring.advance(3000);
     await expect(page.getByRole('button', { name: /^Node \w+, up, .*1 hint/ })).toHaveCount(1);
-    await page.getByRole(width < 720 ? 'tab' : 'button', { name: 'Guide', exact: true }).click();
+    await ring.show('Guide');
     await expect(ring.tasks.first()).toContainText('done');
   });
 }

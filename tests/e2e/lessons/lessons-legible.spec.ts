@@ -98,7 +98,7 @@ async function walk(tools: Tools, { states, sizes, mustFit }: Walk) {
     await find('.learn .wall');
     // The time that the answer quotes is on the ring.
     if (name === '10-5') await find('.centre', /after (8\.[5-9]|9\.[0-4]) s/);
-    if (kind === 'task') await gone('.desk');
+    if (kind === 'task') await gone('.key-form');
     await checkDrawing(name, [sizes.PROJECTOR]);
     if (mustFit) await checkFit(name, sizes.PROJECTOR);
     resize(sizes.LAPTOP);

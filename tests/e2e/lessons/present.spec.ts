@@ -105,7 +105,7 @@ test('a wall that is loaded again is the same wall, and finds its speaker', asyn
   await toQuestion(lesson, page);
   await page.reload();
   await lesson.told('How many nodes have the eggs');
-  await expect(lesson.ring.button('Send')).toBeHidden();
+  await expect(lesson.ring.card).toBeHidden();
   await expect(speaker.getByRole('status')).toContainText(
     'The presentation was closed or reloaded.',
   );

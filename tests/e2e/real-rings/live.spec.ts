@@ -92,7 +92,7 @@ test('the form’s two clients make siblings, whose dots tell them apart', async
     await page.getByRole('button', { name: 'Put', exact: true }).click();
   };
   await page.getByText('Put or get your own key').click();
-  await page.getByText('Advanced').click();
+  await page.getByRole('button', { name: 'More', exact: true }).click();
   await put('Browser', 'tea');
   await expect(result).toContainText('The put supersedes nothing', SLOW);
   await put('Browser', 'left');

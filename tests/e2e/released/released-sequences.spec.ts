@@ -25,6 +25,14 @@ const recorded = process.env.RECORD_RELEASE;
 /** A recording has no expected value to wait for. */
 const RECORDING_PAUSE_MS = 1500;
 
+/** Alone, this layout now opens the whiteboard in place of the six nodes with many tokens. */
+const ONLY_EXPLORE = /(\?|element )layout=explore( |$)/;
+
+function expectedToday(steps: string[], shown = ''): string {
+  const isWhiteboard = steps.some((step) => ONLY_EXPLORE.test(step));
+  return isWhiteboard ? shown.replace('A cart in six places', 'The whiteboard') : shown;
+}
+
 test.use({ viewport: { width: 1600, height: 700 } });
 
 for (const [release, rows] of Object.entries(readTable())) {
@@ -34,14 +42,15 @@ for (const [release, rows] of Object.entries(readTable())) {
       await animations(page, 'hold');
       await page.addInitScript(recordEvents);
       const seen: string[] = [];
-      for (const [i, step] of sequence.split(' > ').entries()) {
+      const steps = sequence.split(' > ');
+      for (const [i, step] of steps.entries()) {
         await perform(page, new URL(baseURL ?? ''), step);
         const shown = expect.poll(() => shownOn(page), { message: `after "${step}"` });
         if (recorded) {
           await page.waitForTimeout(RECORDING_PAUSE_MS);
           await shown.not.toBeNull();
           seen.push(`${await shownOn(page)}`);
-        } else await shown.toBe(expected[i]);
+        } else await shown.toBe(expectedToday(steps.slice(0, i + 1), expected[i]));
       }
       if (!recorded) return;
       const table = readTable();

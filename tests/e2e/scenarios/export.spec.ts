@@ -28,7 +28,7 @@ test('the ring is a drawing that stands alone, and the same in pixels', async ({
   }, svg);
   expect(shown.letters).toEqual(expect.arrayContaining(['A', 'B', 'C', 'D', 'E', 'F']));
   expect(shown.names).not.toContain('foreignObject');
-  expect(shown.letters).not.toContain('Send');
+  expect(shown.letters).not.toContain('Partition');
 });
 
 test('a saved picture shows how far a node has refilled', async ({ page }) => {

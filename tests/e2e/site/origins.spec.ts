@@ -57,8 +57,9 @@ for (const path of ['/element', '/sandbox', '/strict-sandbox']) {
     await page.goto(blog + path);
     const within = path === '/element' ? page : page.frameLocator('iframe');
     const ring = within.locator('dynamo-playground');
-    await ring.getByRole('button', { name: 'Send' }).click();
-    await expect(ring.getByRole('list', { name: 'Responses' })).toContainText('p1');
+    const ann = ring.getByRole('group', { name: 'Ann' });
+    await ann.getByLabel('Value').press('Enter');
+    await expect(ann).toContainText(/Saving|Saved/);
     await choose(ring, /^Futures/);
     await expect(shownText(ring, /^400 futures from/)).toBeVisible({
       timeout: 90_000,

@@ -73,7 +73,7 @@ export async function showView(page: Page, name: string): Promise<void> {
 
 /** Opens the time bar's details, and returns the speed slider. */
 export async function speedSlider(page: Page): Promise<Locator> {
-  const details = page.getByRole('button', { name: /^Speed/ });
+  const details = page.locator('.time-switch[aria-expanded]');
   if ((await details.getAttribute('aria-expanded')) === 'false') await details.click();
   return page.getByRole('slider', { name: 'Speed' });
 }
@@ -84,19 +84,20 @@ export async function newSeed(page: Page): Promise<void> {
   await expect(page.getByRole('dialog')).toHaveCount(0);
 }
 
-/** Six quiet nodes in Explore's layout. Explore itself opens on the shop. */
-export const SIX_NODES = '/?layout=explore';
+/** Six quiet nodes with many tokens, on the whiteboard. */
+export const SIX_NODES = '/?view=ring&layout=explore';
 
 export class Playground {
   readonly page: Page;
   readonly sentence: Locator;
-  readonly answers: Locator;
+  /** Ann's card, or the only one. */
+  readonly card: Locator;
   readonly tasks: Locator;
 
   constructor(page: Page) {
     this.page = page;
     this.sentence = page.getByTestId('sentence');
-    this.answers = page.getByRole('list', { name: 'Responses' }).getByRole('listitem');
+    this.card = page.locator('.key-form').first();
     this.tasks = page.getByRole('list', { name: 'Tasks' }).getByRole('listitem');
   }
 
@@ -115,8 +116,24 @@ export class Playground {
     await page.goto(address);
     const playground = new Playground(page);
     await expect(playground.node('A')).toBeVisible();
+    if (address === SIX_NODES) await playground.unfoldAll();
     expect(failures).toEqual([]);
     return playground;
+  }
+
+  /** On a phone, opens the tab of that name. */
+  async show(name: string | RegExp): Promise<void> {
+    const tab = this.page.getByRole('tab', { name, exact: true, selected: false });
+    if (await tab.count()) await tab.click();
+  }
+
+  /** Unfolds the whiteboard's inspector and its timeline. */
+  async unfoldAll(): Promise<void> {
+    await expect(this.page.locator('.app.whiteboard')).toHaveAttribute('aria-busy', 'false');
+    await this.show('Stores');
+    for (const fold of await this.page.locator('.board-fold, .time-switch[aria-expanded]').all())
+      if ((await fold.getAttribute('aria-expanded')) === 'false') await fold.dispatchEvent('click');
+    await this.show(/^(Ann|Actions)$/);
   }
 
   /** Opens six nodes with a guide that is a list of tasks, paused. */
@@ -189,22 +206,28 @@ export class Playground {
     await (await speedSlider(this.page)).fill('600');
   }
 
-  async put(value: string, via: string): Promise<void> {
-    await this.page.getByRole('combobox', { name: 'operation' }).selectOption('put');
-    await this.page.getByLabel('value').fill(value);
-    await this.page.getByRole('combobox', { name: 'via' }).selectOption(via);
-    await this.button('Send').click();
+  /** Presses a button of a card, and waits until its request has begun. */
+  async send(button: string | RegExp, card = this.card): Promise<void> {
+    const requests = () => face(this.page, async (it) => Object.keys((await it.state()).ops).length);
+    const before = await requests();
+    await card.getByRole('button', { name: button, exact: true }).click();
+    await expect.poll(requests).toBeGreaterThan(before);
   }
 
-  async get(via: string): Promise<void> {
-    await this.page.getByRole('combobox', { name: 'operation' }).selectOption('get');
-    await this.page.getByRole('combobox', { name: 'via' }).selectOption(via);
-    await this.button('Send').click();
+  async put(value: string, via: string, card = this.card): Promise<void> {
+    await card.getByLabel('Value', { exact: true }).fill(value);
+    await card.getByRole('combobox', { name: 'via' }).selectOption(via);
+    await this.send(/^(Put|Overwrite)$/, card);
   }
 
-  /** The newest answer, once it is there. */
-  async accepted(text: RegExp): Promise<void> {
-    await expect(this.answers.first()).toContainText(text, { timeout: 15_000 });
+  async get(via: string, card = this.card): Promise<void> {
+    await card.getByRole('combobox', { name: 'via' }).selectOption(via);
+    await this.send('Get', card);
+  }
+
+  /** Waits until the card shows this response. */
+  async responded(text: string | RegExp, card = this.card): Promise<void> {
+    await expect(card.locator('.key-result')).toContainText(text);
   }
 
   /** Who wears this number in the key's preference list, read where people read it. */

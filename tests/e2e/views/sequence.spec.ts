@@ -36,7 +36,8 @@ test('a put around a crashed node stands message by message, and follows time an
   await expect(page.getByRole('list', { name: 'Selected event' })).toContainText('F sends B');
 
   // Another operation is chosen beside it, and the past is drawn as it was.
-  await ring.answers.getByRole('button', { name: 'Operation p1' }).click();
+  await page.getByRole('tab', { name: 'Request' }).click();
+  await page.getByRole('combobox', { name: 'request' }).selectOption('p1');
   await expect(drawing(page)).toHaveAccessibleName(/^p1.*0 lost; accepted/);
   await expect(ring.node('C')).toHaveAccessibleName('Node C, up during this operation');
 });

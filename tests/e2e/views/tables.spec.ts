@@ -139,12 +139,13 @@ test('a screen reader finds landmarks, names and states, and the ring as one gro
   await ring.at(SCENARIO, 1500);
   for (const [role, name] of [
     ['main', 'Stage'],
-    ['complementary', 'Guide'],
-    ['complementary', 'Inspector'],
+    ['complementary', 'Clients'],
+    ['complementary', 'Stores'],
     ['region', 'Time'],
     ['toolbar', 'Scenario'],
     ['toolbar', 'Transport'],
-    ['form', 'Request form'],
+    ['group', 'Ann'],
+    ['group', 'Bob'],
     ['group', 'Ring of 6 nodes, 64 partitions'],
     ['slider', 'Moment'],
   ] as const) {

@@ -36,7 +36,7 @@ export class SimulatedWhiteboard {
   readonly #screen: BoardScreen;
   #hasTimeline = false;
   /** Whether the inspector, the checks and the loads are unfolded. */
-  #hasDetails = false;
+  #hasInspector = false;
   /** The step of a guide whose key its card has taken. */
   #step: unknown;
 
@@ -76,7 +76,7 @@ export class SimulatedWhiteboard {
     if (this.isShown()) {
       this.#board.update({ followsRequests, needsKey: this.#hasOwnRing });
       // What only the inspector can show unfolds it.
-      this.#hasDetails ||= ui.why !== null || ui.selection.message >= 0;
+      this.#hasInspector ||= ui.why !== null || ui.selection.message >= 0;
     } else this.#board.engine.watch([]);
     if (this.#hasOwnRing) return;
     this.figure?.stop();
@@ -173,8 +173,8 @@ export class SimulatedWhiteboard {
     const board = this.#board;
     const isAsked = (guide.phase === 'asked' && !guide.isIntro) || Boolean(ui.room?.step?.question && ui.room.title);
     const toggle = (): void => {
-      this.#hasDetails = !this.#hasDetails;
-      if (!this.#hasDetails) ui.select({});
+      this.#hasInspector = !this.#hasInspector;
+      if (!this.#hasInspector) ui.select({});
       ui.changed();
     };
     const details = () => html`<div class="board-inspector">
@@ -182,10 +182,10 @@ export class SimulatedWhiteboard {
       ${guide.isLesson ? nothing : checksBox(app)}
       ${this.#hasOwnRing ? widgets.tools(['load']) : nothing}</div>`;
     return html`${widgets.viewDetails()} ${isAsked ? nothing : storesTable(board)}
-      ${isAsked || this.#hasDetails ? nothing : insidePanel(board)}
-      <button class="quiet board-fold" aria-expanded=${this.#hasDetails} @click=${toggle}
-        title="The inspector, Why?, the events, the checks and loads">Details<i class="caret"></i></button>
-      ${this.#hasDetails ? details() : nothing}`;
+      ${isAsked || this.#hasInspector ? nothing : insidePanel(board)}
+      <button class="quiet board-fold" aria-expanded=${this.#hasInspector} @click=${toggle}
+        title="Details, Why?, the events, the checks and loads">Inspector<i class="caret"></i></button>
+      ${this.#hasInspector ? details() : nothing}`;
   }
 
   #header(): TemplateResult {

@@ -1,10 +1,11 @@
 /** One operation: who answered, when, and what the client was told. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { live } from 'lit/directives/live.js';
 import type { OpView } from '../../engine/types';
 import type { App } from '../../state/app';
 import { isOfWorkload } from '../../state/request-names';
-import { duration, seconds, valueText } from '../../state/text';
+import { duration, seconds, shortened, valueText } from '../../state/text';
 import { cards } from '../../ui/cards';
 import { inlineGlyph } from '../../ui/glyph-svg';
 import { GLYPHS } from '../../ui/glyphs';
@@ -28,11 +29,23 @@ function details(app: Deps, op: OpView): TemplateResult {
   </section>`;
 }
 
+function chooser(app: Deps, ops: readonly OpView[], shown: OpView): TemplateResult | typeof nothing {
+  const own = ops.filter(({ id }) => !isOfWorkload(id));
+  if (own.length < 2 || !own.includes(shown)) return nothing;
+  const choose = ({ target }: Event): void => {
+    const op = own[(target as HTMLSelectElement).selectedIndex];
+    if (op) app.ui.select({ op: op.id, key: op.key });
+  };
+  const option = (op: OpView) => html`<option value=${op.id} .selected=${live(op === shown)}
+    >${op.id}: ${op.kind} of ${shortened(app.run.keyName(op.key))}</option>`;
+  return html`<label class="f"><span>request</span><select @change=${choose}>${own.map(option)}</select></label>`;
+}
+
 export function opTab(app: Deps): TemplateResult {
   const ops = app.run.snap?.ops ?? [];
   const known = [...ops, ...(app.run.snap?.failed ?? [])];
   const op = known.find((o) => o.id === app.ui.selection.op) ?? ops[0] ?? known[0];
-  if (!op) return html`<p class="note">No requests yet. Send one with the request form.</p>`;
+  if (!op) return html`<p class="note">No requests yet. Put or get a key first.</p>`;
   const glyph = GLYPHS[op.kind === 'get' ? 3 : 0];
   const compares = app.run.versioning === 'vector-clock';
   return html`<div><div class="ih">${glyph ? inlineGlyph(glyph) : nothing}
@@ -40,7 +53,7 @@ export function opTab(app: Deps): TemplateResult {
       <p class="isub"><button class="link"
         @click=${() => app.ui.select({ tab: 'key', key: op.key })}>
         <code>${app.run.keyName(op.key)}</code></button></p></div>
-    ${details(app, op)}
+    ${chooser(app, ops, op)} ${details(app, op)}
     <section><h3>Replies</h3>
       ${op.answers.map(
         (a) => html`<div class="rr two"><b>${nodeTag(app.run, a.node)}</b> <span class="what">
