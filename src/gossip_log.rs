@@ -122,6 +122,7 @@ impl GossipLog {
             from: self.node.0,
             to: to.0,
             age_ms: now.as_ms_f64() - at.as_ms_f64(),
+            began_ms: at.as_ms_f64(),
             is_greeting,
         });
         let limit = if has_tables { ROWS_MAX } else { 0 };

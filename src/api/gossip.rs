@@ -102,6 +102,9 @@ api! {
         pub from: u32,
         pub to: u32,
         pub age_ms: f64,
+        /// By the clock of `from`. It tells an exchange from the others of one incarnation.
+        #[serde(default)]
+        pub began_ms: f64,
         pub is_greeting: bool,
     }
 

@@ -142,6 +142,8 @@ api! {
         /// The names of all nodes that have ever been members.
         pub used_names: Vec<String>,
         pub settings: RingSettings,
+        /// Whether each node has one token, at a position that follows from its name.
+        pub has_letter_tokens: bool,
     }
 
     /// What all nodes of a ring must agree on, as a scenario's `config` writes it.

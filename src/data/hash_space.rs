@@ -3,6 +3,8 @@
 //! Random tokens follow from a node's id, so views do not list them. Given tokens must travel with
 //! the membership. Only simulated nodes have them, and those have no network address, so a member's
 //! `address` lists them, as in `tokens:5,9`. Views and messages keep their released form.
+//!
+//! A real ring can have [`LETTER_TOKENS`] instead: the position of a node follows from its name.
 
 use crate::data::limits::POSITIONS_MAX;
 use crate::data::partitioning::Partitioning;
@@ -10,6 +12,17 @@ use crate::data::partitioning::Partitioning;
 /// The most given tokens of one node. Their list must fit in a member's address.
 pub(crate) const GIVEN_TOKENS_MAX: usize = 64;
 const PREFIX: &str = "tokens:";
+
+/// Strategy 1 with one token for each node. A node whose name is a capital letter stands at that
+/// letter's position, and any other at random.
+pub(crate) const LETTER_TOKENS: Partitioning = LETTER_SCALE.partitioning();
+const LETTER_SCALE: Scale = Scale { size: 4_096 };
+/// A to F stand where they do on the simulated whiteboard, and each later letter halves the widest
+/// range. Stored rings depend on these positions, so they must never change.
+const LETTER_INDICES: [u16; 26] = [
+    78, 622, 1535, 2355, 2810, 3284, 1078, 3729, 1945, 350, 3047, 1306, 850, 2582, 3506, 3951,
+    1740, 2150, 214, 486, 2928, 3165, 1420, 736, 964, 1192,
+];
 
 /// Maps the indices `0..size` to evenly spaced positions on the ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -27,8 +40,8 @@ impl Scale {
     }
 
     /// Strategy 1 without random tokens. The salt, which it does not need, holds the size.
-    pub fn partitioning(self) -> Partitioning {
-        Partitioning::ByToken { tokens_per_node: 0, salt: self.size.into() }
+    pub const fn partitioning(self) -> Partitioning {
+        Partitioning::ByToken { tokens_per_node: 0, salt: self.size as u64 }
     }
 
     fn of(partitioning: Partitioning) -> Option<Scale> {
@@ -77,6 +90,13 @@ pub(crate) fn given_positions(partitioning: Partitioning, address: &str) -> Opti
     let scale = Scale::of(partitioning)?;
     let indices = address.strip_prefix(PREFIX)?.split(',');
     indices.map(|index| index.parse().ok().map(|index| scale.position(index))).collect()
+}
+
+/// Returns the position of a node's token, if the ring has letter tokens and the name is a letter.
+pub(crate) fn letter_position(partitioning: Partitioning, name: &str) -> Option<u64> {
+    let (LETTER_TOKENS, &[letter]) = (partitioning, name.as_bytes()) else { return None };
+    let index = LETTER_INDICES.get(usize::from(letter.wrapping_sub(b'A')))?;
+    Some(LETTER_SCALE.position((*index).into()))
 }
 
 #[cfg(test)]

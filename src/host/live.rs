@@ -28,6 +28,7 @@ use std::rc::Rc;
 
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Now};
+use crate::data::hash_space::LETTER_TOKENS;
 use crate::data::version::Actor;
 use crate::data::view::View;
 use crate::gossip_log::GossipLog;
@@ -167,7 +168,7 @@ impl Host {
 
     /// Like [`Host::open_in_zone`]. A ring that this node founds has all `founders` as its first members.
     pub(crate) fn open_with_founders(
-        start: Start,
+        mut start: Start,
         zone: &str,
         journal: &[u8],
         now: Now,
@@ -190,6 +191,9 @@ impl Host {
         }
         // A node that has not joined yet is not bound to the settings that it tried.
         read.stored.view.take_if(|view| !view.ring().is_known());
+        if read.stored.view.as_ref().is_some_and(|it| it.entries().partitioning == LETTER_TOKENS) {
+            start.partitioning = LETTER_TOKENS;
+        }
         let mut stored = changes::apply(&start, read.stored, journal)?;
         changes::restore_tombstones(&mut stored, me);
         let blank = || Rc::new(View::blank(start.partitioning, start.config.n));

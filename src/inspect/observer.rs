@@ -9,6 +9,7 @@ use crate::api::observer::{
 use crate::api::{self, Membership};
 use crate::base::blob::Key;
 use crate::base::time::Instant;
+use crate::data::hash_space::LETTER_TOKENS;
 use crate::data::version::{Actor, Causality, Clock, Content, Dot, Version, Versioning};
 use crate::describe::notice::Names;
 use crate::describe::versions::version;
@@ -76,6 +77,7 @@ impl PeerView<'_> {
             revision: members.chain(tokens).chain(homes).map(u64::from).sum(),
             used_names: entries.members.iter().map(|member| member.name.to_string()).collect(),
             settings: self.settings(),
+            has_letter_tokens: entries.partitioning == LETTER_TOKENS,
         }
     }
 

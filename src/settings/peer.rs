@@ -8,6 +8,7 @@ use super::form::{object, read};
 use super::scalar::Whole;
 use super::{config, text};
 use crate::base::rng::Rng;
+use crate::data::hash_space::LETTER_TOKENS;
 use crate::data::partitioning::Partitioning;
 use crate::data::version::Versioning;
 use crate::protocol::config::{Config, N_MAX, QuorumRule};
@@ -46,6 +47,7 @@ object! {
         kept_mib_max: Option<Whole<1, 1_024>> = default,
         zone: Option<String> = default,
         founder_zones: Option<Vec<String>> = default,
+        letter_tokens: bool = default,
     }
 }
 
@@ -98,6 +100,7 @@ impl PeerOptions {
         }
         let salt = Rng::stream(&form.ring, "tokens").next_u64();
         let (config, partitioning) = config::config(&form.config, N_MAX, salt)?;
+        let partitioning = if form.letter_tokens { LETTER_TOKENS } else { partitioning };
         let kept_bytes_max = form.kept_mib_max.map_or(KEPT_BYTES_MAX, |max| (max.0 as usize) << 20);
         let PeerForm { ring, secret, name, address, found, zone, founder_zones, .. } = form;
         Ok(PeerOptions {

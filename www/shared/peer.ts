@@ -48,6 +48,8 @@ export interface PeerOptions {
   zone?: string;
   /** The zones of the founders, in their order. */
   founder_zones?: string[];
+  /** Whether each node has one token, whose position follows from its name. A member remembers it. */
+  letter_tokens?: boolean;
 }
 
 /** A request's context, quorums and timeout. Zero selects the ring's default. */

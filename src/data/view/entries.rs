@@ -10,7 +10,7 @@ use crate::base::digest::{Digest, Digestible};
 use crate::base::id::{NodeId, PartitionId};
 use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::WallTime;
-use crate::data::hash_space::given_positions;
+use crate::data::hash_space::{given_positions, letter_position};
 use crate::data::limits;
 use crate::data::partitioning::{Ends, Partitioning};
 use crate::data::plan::Move;
@@ -225,6 +225,7 @@ impl Entries {
     /// The positions of a member's tokens, given or random.
     fn positions_of(&self, member: &Member) -> Vec<u64> {
         given_positions(self.partitioning, &member.address)
+            .or_else(|| Some(vec![letter_position(self.partitioning, &member.name)?]))
             .unwrap_or_else(|| self.partitioning.positions(member.node, member.weight).collect())
     }
 

@@ -2,16 +2,33 @@
 
 import { expect, type Locator, type Page } from '@playwright/test';
 import type { Version, WorldState } from '../../../www/shared/generated/api';
+import { Machine } from './nodes';
 import { face } from './page';
 
 /** An engine under the whiteboard. */
 export interface Engine {
   name: string;
-  address: string;
+  /** Starts the engine's server, if it has one, and returns the whiteboard's address. */
+  start(): Promise<string>;
+  stop?(): Promise<void>;
+  /** Whether a join moves ranges all around the ring, so that row 4 does not apply. */
+  rebalances?: boolean;
 }
 
-export const SIMULATED: Engine = { name: 'the simulator', address: '/?whiteboard' };
-export const ENGINES: readonly Engine[] = [SIMULATED];
+let machine: Machine | undefined;
+
+export const SIMULATED: Engine = { name: 'the simulator', start: async () => '/?whiteboard' };
+export const WORKERS: Engine = { name: 'workers', start: async () => '/?live' };
+export const WORKERD: Engine = {
+  name: 'workerd',
+  rebalances: true,
+  async start() {
+    machine = new Machine();
+    return (await machine.edge()).link;
+  },
+  stop: async () => machine?.end(),
+};
+export const ENGINES: readonly Engine[] = [SIMULATED, WORKERS, WORKERD];
 
 /** A request plays in slow motion, and may wait for a timeout. */
 export const SLOW = { timeout: 60_000 };
@@ -37,7 +54,7 @@ export class Whiteboard {
   }
 
   static async open(page: Page, engine: Engine = SIMULATED): Promise<Whiteboard> {
-    await page.goto(engine.address);
+    await page.goto(await engine.start());
     const board = new Whiteboard(page);
     await expect(board.caption).toContainText('cart:ann belongs on A, B and C', SLOW);
     return board;

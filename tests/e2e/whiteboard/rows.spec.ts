@@ -60,6 +60,7 @@ for (const engine of ENGINES) {
   for (const { name, use } of SETTINGS) {
     test.describe(`${engine.name}, ${name}`, () => {
       test.use(use);
+      test.afterEach(() => engine.stop?.());
 
       test('rows 1 and 2: a stale read, and its cure', async ({ page }) => {
         const board = await Whiteboard.open(page, engine);
@@ -118,6 +119,7 @@ for (const engine of ENGINES) {
         await expect.poll(heartbeat, SLOW).toBeGreaterThan(await heartbeat());
         await expect(board.node('D')).toBeInViewport();
         await expectShown(board, 7, 2);
+        if (engine.rebalances) return;
 
         await board.press('Add a node');
         await expect(board.caption).toHaveText(

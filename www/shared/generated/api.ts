@@ -463,6 +463,10 @@ export interface GossipExchange {
     from: number;
     to: number;
     age_ms: number;
+    /**
+     * By the clock of `from`. It tells an exchange from the others of one incarnation.
+     */
+    began_ms?: number;
     is_greeting: boolean;
 }
 
@@ -1998,6 +2002,10 @@ export interface ReportedView {
      */
     used_names: string[];
     settings: RingSettings;
+    /**
+     * Whether each node has one token, at a position that follows from its name.
+     */
+    has_letter_tokens: boolean;
 }
 
 /**

@@ -11,7 +11,7 @@ import { REAL_TIME, type Timers } from './clock.ts';
 
 export type DrivenPeer = Pick<
   Peer,
-  'pump' | 'wake' | 'durable' | 'disk' | 'suspendWrites' | 'join' | 'isMember'
+  'journalKept' | 'pump' | 'wake' | 'durable' | 'disk' | 'suspendWrites' | 'join' | 'isMember'
 >;
 
 /** How often an append that has found no room is repeated. */
@@ -72,9 +72,15 @@ export class Driver {
   #isTimerDue = true;
   #isStopped = false;
   #isStalled = false;
+  /** Absent until the first append is durable. */
+  #journalBytes: number | undefined;
 
   constructor(options: DriverOptions) {
     this.#options = options;
+  }
+
+  get journalBytes(): number {
+    return this.#journalBytes ?? this.#options.peer.journalKept();
   }
 
   get isAppending(): boolean {
@@ -156,7 +162,9 @@ export class Driver {
 
   #append(append: Append, isRepeated = false): void {
     const { peer, journal, stallMs, defer } = this.#options;
+    const journalBytes = append.bytes.length + (append.replace ? 0 : this.journalBytes);
     const confirm = () => {
+      this.#journalBytes = journalBytes;
       this.#checkDisk();
       peer.durable(append.batch);
     };

@@ -215,7 +215,12 @@ export class PeerHost {
       links: this.links,
       faults: this.#faults,
       id: () => this.id,
-      running: () => this.#peer && { peer: this.#peer, incarnation: this.#incarnation },
+      running: () =>
+        this.#peer && {
+          peer: this.#peer,
+          incarnation: this.#incarnation,
+          journalBytes: this.#driver?.journalBytes,
+        },
       conflicts: () => this.#peer?.conflicts() ?? [],
       request: (submit, isWrite) => (isWrite ? this.#request(submit, 0) : this.#read(submit, 0)),
       probe: (probe) => this.operator.checks.respond(probe),

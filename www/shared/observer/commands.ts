@@ -81,6 +81,8 @@ const ARGUMENTS = {
     tag: z.optional(z.uint32('a whole number')),
     /** The quorum of a get. By default, the ring's R. */
     r: z.optional(z.uint32('a whole number')),
+    /** The quorum of a put or a delete. By default, the ring's W. */
+    w: z.optional(z.uint32('a whole number')),
     /** Whether a get may say "not found" although only fallback nodes have responded. */
     trustsFallbacks: flag,
     /** Whether the response to a put has a `receipt`. */

@@ -53,6 +53,8 @@ export interface Report extends FaultStatus {
   sockets: number[];
   /** Its messages to other nodes while it was observed. The observer protocol does not count. */
   sent: SentCounts;
+  /** The size of a running node's journal. */
+  journalBytes?: number;
   /** Where the other nodes of its deployment accept sockets, on the same origin. */
   siblingPaths: string[];
   /** The nodes that cannot connect to it. */

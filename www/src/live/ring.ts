@@ -36,7 +36,9 @@ import { type StartCounts, UnfinishedStart } from './hosting/unfinished-start';
 import type { Windows } from './hosting/windows';
 import { observeMembers } from './observing/actions';
 import { CART_KEYS, isCartKey } from './observing/carts';
+import { Deliveries } from './observing/deliveries';
 import { LiveDetection } from './observing/detection';
+import { Exchanges } from './observing/exchanges';
 import { Follower } from './observing/follower';
 import { LiveHealth } from './observing/health';
 import { IDLE_MINUTES, IdleLimit } from './observing/idle-limit';
@@ -88,6 +90,8 @@ export class LiveRing extends Emitter<'reported'> {
   readonly replay: Replay;
   readonly sample = new Sample();
   readonly transports = new Transports();
+  readonly exchanges = new Exchanges();
+  readonly deliveries = new Deliveries();
   readonly follower: Follower = new Follower(this);
   readonly detection: LiveDetection = new LiveDetection(this);
   readonly recovery: RecoveryReplay = new RecoveryReplay(this);
@@ -112,6 +116,10 @@ export class LiveRing extends Emitter<'reported'> {
   members: Member[] = [];
   zones = new ZoneOrder();
   subject: Subject = { kind: 'latest' };
+  /** The R and W that the visitor has chosen for Ann's and Bob's requests. */
+  quorums: { r?: number; w?: number } = {};
+  /** Whether the picture has the nodes' gossip exchanges, and a node's heartbeats. */
+  drawsGossip = false;
   /** Whether the start is over: the members have reported, and have found each other. */
   isSettled = false;
   /** Why there is no ring to show. */
@@ -233,10 +241,10 @@ export class LiveRing extends Emitter<'reported'> {
     await this.#showKey(key);
   }
 
-  /** Holds the ring for a request of the key in the picture. Resolves when the hold is over. */
-  async hold(send: SendRequest, plan?: HoldPlan): Promise<void> {
+  /** Holds the ring for a request of this key. Resolves when the hold is over. */
+  async hold(key: string, send: SendRequest, plan?: HoldPlan): Promise<void> {
     await this.held?.end('request');
-    this.held = new HeldRequest(this, this.#key);
+    this.held = new HeldRequest(this, key);
     this.ui.changed();
     await this.held.run(send, plan);
   }
@@ -347,12 +355,16 @@ export class LiveRing extends Emitter<'reported'> {
       isPaused: () => !this.isSettled && (this.local?.areStarting ?? false),
       onReport: (node, report, roundTripMs) => {
         this.transports.onReport(node, report);
+        if (this.drawsGossip && this.exchanges.onReport(node, report)) this.#updateSoon();
         // The way to another machine says nothing about this one.
         if (this.reports?.isMetered || this.shoppers.isFilling || !this.isSettled) return;
         this.shoppers.throttle.onRoundTrip(roundTripMs);
       },
       wantsExchanges: () => this.#wantsExchanges(),
-      onSteps: (steps) => this.replay.add(this.held?.onSteps(steps) ?? steps),
+      onSteps: (steps) => {
+        this.deliveries.onSteps(steps);
+        this.replay.add(this.held?.onSteps(steps) ?? steps);
+      },
       onChange: this.#updateSoon,
     });
     this.reports.key = this.#key;
@@ -392,7 +404,6 @@ export class LiveRing extends Emitter<'reported'> {
   async #showKey(key: string): Promise<void> {
     const { reports } = this;
     if (!reports || (key === this.#key && key === reports.key)) return;
-    if (key !== this.held?.key) void this.held?.end('key');
     reports.key = key;
     await reports.refresh();
     if (reports.key !== key) return;

@@ -4,7 +4,7 @@ import type { WorldNode, WorldState } from '../engine/types';
 import type { Member } from './observing/members';
 import type { LiveRing } from './ring';
 
-/** A node of this tab is described in full. Of another, only the key in the picture is known. */
+/** A node of this tab is described in full. Of another, only the keys in the picture are known. */
 export async function stateOf(ring: LiveRing): Promise<WorldState> {
   const { local, members, client } = ring;
   const nodes = Object.fromEntries(members.map((member) => [member.name, reported(ring, member)]));
@@ -28,17 +28,19 @@ export async function stateOf(ring: LiveRing): Promise<WorldState> {
 
 function reported({ members, reports }: LiveRing, member: Member): WorldNode {
   const nameOf = (id: number) => members.find((one) => one.id === id)?.name ?? '';
-  const { key, view, report } = member.observed ?? {};
-  const stored =
-    key && reports?.observer.copies(key.key, Uint32Array.of(member.id), Float64Array.of());
-  const copies = member.state === 'up' && stored ? stored.copies : [];
-  const versions = copies.find((copy) => copy.hint_for === null)?.versions;
+  const { named = [], view, report } = member.observed ?? {};
+  const keys = member.state === 'up' ? named.map(({ key }) => key).sort() : [];
+  const copies = keys.flatMap((key) => {
+    const stored = reports?.observer.copies(key, Uint32Array.of(member.id), Float64Array.of());
+    return stored?.copies.map((copy) => ({ ...copy, key })) ?? [];
+  });
+  const replicas = copies.filter(({ hint_for }) => hint_for === null);
   const { nodes = [], owners = [] } = reports?.view?.ring ?? {};
   return {
     state: { up: 'up', killed: 'crashed', unknown: 'unknown' }[member.state] as WorldNode['state'],
-    keys: key && versions ? { [key.key]: versions } : {},
-    hints: copies.flatMap(({ hint_for }) =>
-      hint_for === null ? [] : { for: nameOf(hint_for), key: key?.key ?? '' },
+    keys: Object.fromEntries(replicas.map(({ key, versions }) => [key, versions])),
+    hints: copies.flatMap(({ hint_for, key }) =>
+      hint_for === null ? [] : { for: nameOf(hint_for), key },
     ),
     members: view?.ring.nodes.map(({ name }) => name) ?? [],
     suspects: report?.node?.suspects.map(nameOf) ?? [],

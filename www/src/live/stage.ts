@@ -8,6 +8,7 @@ import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import type { RunStore } from '../state/run-store';
 import { isSame } from '../state/same';
 import { SHOP } from '../state/shop/scenario';
+import type { BoardKey } from '../state/whiteboard';
 import type { Client } from './acting/client';
 import type { HeldRequest } from './acting/held-request';
 import type { Shoppers } from './acting/shoppers';
@@ -33,6 +34,7 @@ interface StagedRing extends ObservedRing {
   readonly zones: ZoneOrder;
   readonly actions: readonly RunAction[];
   readonly key: string;
+  readonly quorums: Partial<Pick<Ring, 'r' | 'w'>>;
   readonly isShop: boolean;
   readonly isNarrated: boolean;
   readonly detection: LiveDetection;
@@ -53,13 +55,28 @@ export class Stage {
   /** As last reported, whereas the cards wait for the slowed-down messages. Undefined for another key. */
   get cartVersions(): Version[] | undefined {
     const { run, reports } = this.live;
-    return reports && run.snap?.key?.key === CART ? this.#copies(reports, false).newest : undefined;
+    return reports && run.snap?.key?.key === CART
+      ? this.#copies(reports, CART, false).newest
+      : undefined;
   }
 
   /** Whether the picture is replaying a recorded exchange. */
   get isReplaying(): boolean {
     const { replay, key } = this.live;
     return replay.isPlaying && key !== '' && this.#showsReplay(key);
+  }
+
+  /** Describes a key that the nodes report on, as far as the picture has shown its changes. */
+  describe(key: string): { view: BoardKey; dots: KeyCopies['dots'] } | undefined {
+    const { reports, run, holding } = this.live;
+    if (!reports || !run.snap) return undefined;
+    const { ring } = run.snap;
+    const copies = this.#copies(reports, key, !holding);
+    const view = this.#picture?.keyView(ring, { key, copies, placement: this.#placement(key) });
+    const unreported = ring.nodes.flatMap(({ id = 0, index }) =>
+      copies.unreported.includes(id) ? index : [],
+    );
+    return view ? { view: { ...view, unreported }, dots: copies.dots } : undefined;
   }
 
   /** Moves the messages in flight. Returns whether there are any. The shop draws none. */
@@ -89,7 +106,8 @@ export class Stage {
     if (follower.story && snap.key) {
       snap.key.walk = snap.key.walk.filter(({ node }) => !snap.live?.unreported.includes(node));
     }
-    ui.selection = { ...ui.selection, tab: 'key', key: key && mask(key) };
+    const tab = ui.selection.node < 0 ? 'key' : 'node';
+    ui.selection = { ...ui.selection, tab, key: key && mask(key) };
     ui.spotlight = follower.step?.spotlight ?? null;
     run.acted = true;
     // Ann and her empty cart are drawn from the start, as on the simulator's first screen.
@@ -106,8 +124,8 @@ export class Stage {
   }
 
   /** With `isDelayed`, a node's copies are those before its first change that is yet to be shown. */
-  #copies({ nodes, observer }: Reports, isDelayed: boolean): KeyCopies {
-    const { members, replay, key } = this.live;
+  #copies({ nodes, observer }: Reports, key: string, isDelayed: boolean): KeyCopies {
+    const { members, replay } = this.live;
     // A node that is leaving is not drawn, but may have the newest version.
     const all = new Set([...members.map(({ id }) => id), ...nodes.keys()]);
     const reporting = [...all].filter(
@@ -121,13 +139,12 @@ export class Stage {
     return copies;
   }
 
-  #placement(): KeyReport | undefined {
-    const { members, key } = this.live;
-    const reporters = members.flatMap(({ observed }) =>
-      observed?.key?.key === key ? observed : [],
-    );
-    const [newest] = reporters.sort((a, b) => (b.view?.revision ?? 0) - (a.view?.revision ?? 0));
-    return newest?.key ?? undefined;
+  #placement(key: string): KeyReport | undefined {
+    const reports = this.live.members.flatMap(({ observed }) => {
+      const report = observed?.named.find((named) => named.key === key);
+      return report ? { report, revision: observed?.view?.revision ?? 0 } : [];
+    });
+    return reports.sort((a, b) => b.revision - a.revision)[0]?.report;
   }
 
   /** The shop replays a visitor's requests, but not those of its shoppers. */
@@ -142,12 +159,13 @@ export class Stage {
     const members = story?.members ?? this.live.members;
     const key = story?.write.key ?? this.live.key;
     const showsReplay = this.#showsReplay(key);
+    const { r = ring.r, w = ring.w } = isShop ? {} : this.live.quorums;
     return {
       ...{ members, key, faultAt, isShop },
-      ring: story?.ring ?? ring,
-      placement: story?.placement ?? this.#placement(),
+      ring: story?.ring ?? { ...ring, r, w },
+      placement: story?.placement ?? this.#placement(key),
       // On a held ring, a card is its node's latest report.
-      copies: step?.copies ?? this.#copies(reports, showsReplay && !holding),
+      copies: step?.copies ?? this.#copies(reports, key, showsReplay && !holding),
       fateOf: (exchange) => reports.observer.fateOfExchange(exchange),
       names: reports.names,
       actions: this.live.actions,

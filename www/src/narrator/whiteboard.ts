@@ -13,7 +13,7 @@ import { acknowledgementsOf } from '../state/acknowledgements';
 import { isInFlight } from '../state/in-flight';
 import { isOfWorkload } from '../state/request-names';
 import { includes } from '../state/versions';
-import type { BoardEngine } from '../state/whiteboard';
+import type { BoardEngine, BoardKey } from '../state/whiteboard';
 
 /** A hinted replica of a key, and the node that holds or held it. */
 export interface KeyHint {
@@ -68,7 +68,7 @@ export type BoardStatement =
   /** The engine's own caption of an action that has no statement. */
   | { is: 'event'; text: string };
 
-type Source = Pick<BoardEngine, 'run' | 'viewOf' | 'receipts' | 'formerReplicas'>;
+type Source = Pick<BoardEngine, 'run' | 'viewOf' | 'receipts' | 'formerReplicas' | 'hosts'>;
 
 /** `keys` are those of the table. Returns nothing until the engine has told enough. */
 export function narrateBoard(engine: Source, keys: readonly string[]): BoardStatement | undefined {
@@ -107,7 +107,9 @@ class Narrator {
   #isUp = (node: string): boolean => this.snap.state.nodes[node]?.state === 'up';
 
   #isInFlight(request: OpView, at_ms: number): boolean {
-    return isInFlight(request, at_ms, { ...this.engine.run.settings, n: this.snap.ring.n });
+    const { hosts, run } = this.engine;
+    if (hosts) return hosts.isInFlight(request, at_ms);
+    return isInFlight(request, at_ms, { ...run.settings, n: this.snap.ring.n });
   }
 
   #eventsSince(kind: LogEvent['kind'], from_ms: number): LogEvent[] {
@@ -132,11 +134,22 @@ class Narrator {
   }
 
   /** An account speaks of the ring's R and W, so the request's own takes their place. */
-  #facts(request: OpView, view: KeyView, node?: string): Facts {
+  #facts(request: OpView, view: BoardKey, node?: string): Facts {
     const { snap } = this;
+    const { unreported = [] } = view;
     const quorum = request.need > 0 && { [request.kind === 'get' ? 'r' : 'w']: request.need };
-    const own = { ...snap, ring: { ...snap.ring, ...quorum } };
-    return factsOf(this.engine.run, own, { view, request, node });
+    const live = snap.live && { ...snap.live, unreported };
+    const own = { ...snap, ring: { ...snap.ring, ...quorum }, live };
+    const silent = live && { unreported: this.#silentNodes(unreported) };
+    return factsOf(this.engine.run, own, { view, request, node, ...silent });
+  }
+
+  /** A real node that is down may have stored a write after its last report. */
+  #silentNodes(unreported: readonly number[]): string[] {
+    const { frame } = this.engine.run;
+    return this.snap.ring.nodes.flatMap(({ name }, index) =>
+      unreported.includes(index) || (!this.#isUp(name) && !frame.nodeDiskLost(index)) ? name : [],
+    );
   }
 
   /** Returns the nodes whose responses have made the quorum. */
@@ -249,6 +262,7 @@ class Narrator {
   }
 
   get #hasOtherKeys(): boolean {
+    if (this.engine.hosts) return this.engine.hosts.hasUnwatchedKeys;
     return Object.values(this.snap.state.nodes).some(({ keys = {} }) =>
       Object.keys(keys).some((key) => !this.keys.includes(key)),
     );

@@ -9,6 +9,7 @@ import type { Visit } from '../live/hosting/tab-nodes';
 import { WINDOW_PARAMETER } from '../live/hosting/window-marks';
 import { announce } from './announce';
 import { liveShop } from './live-shop';
+import { liveWhiteboard } from './live-whiteboard';
 import type { Playground } from './public';
 
 export interface OpenRing {
@@ -38,6 +39,7 @@ export function openRing(
     reopen,
     loadStress: () => import('../features/stress/page'),
     connectShop: (shop, ring) => liveShop(shop, ring, host, speak),
+    connectBoard: (engine, nodeActions) => liveWhiteboard(engine, host, nodeActions),
     connectGossip: (ring, gossip, controls) => new GossipScreen(ring, gossip, controls),
     gossipStyles,
   });

@@ -21,6 +21,7 @@ import { isWhiteboard } from '../state/layout';
 import { pressNext } from '../state/ways';
 import { originOf } from '../state/whiteboard-runs';
 import { adopt } from '../ui/adopt';
+import { engineSwitch, styles as switchStyles } from '../ui/engine-switch';
 import { guideColumn, type Screen, standardTabs, type Widgets } from '../ui/mode';
 import { withDiscs } from '../ui/node-tag';
 import { givenTurns } from '../ui/ring/turns';
@@ -48,7 +49,7 @@ export class SimulatedWhiteboard {
     const { app, host } = parts;
     this.#board = new Board(new SimulatedBoard(app));
     this.#screen = new BoardScreen(this.#board);
-    adopt(host.shadowRoot, styles + ownStyles);
+    adopt(host.shadowRoot, styles + switchStyles + ownStyles);
     app.ui.on('change', this.#changed);
     app.playback.drawers.add((real) => this.figure?.draw(real));
     this.#changed();
@@ -171,7 +172,9 @@ export class SimulatedWhiteboard {
     const { app } = this.parts;
     const { guide, ui } = app;
     const board = this.#board;
-    const isAsked = (guide.phase === 'asked' && !guide.isIntro) || Boolean(ui.room?.step?.question && ui.room.title);
+    const isAsked =
+      (guide.phase === 'asked' && !guide.isIntro) ||
+      Boolean(ui.room?.step?.question && ui.room.title);
     const toggle = (): void => {
       this.#hasInspector = !this.#hasInspector;
       if (!this.#hasInspector) ui.select({});
@@ -200,12 +203,13 @@ export class SimulatedWhiteboard {
   }
 
   #tools(): TemplateResult {
-    const { app, views, settings } = this.parts;
+    const { app, views, settings, host } = this.parts;
+    const hasRealNodes = app.ui.isWhole && !app.ui.room && !originOf(app);
     const toggleTimeline = (): void => {
       this.#hasTimeline = !this.#hasTimeline;
       app.ui.changed();
     };
-    return html`<div class="board-tools">${views.menu()}
+    return html`<div class="board-tools">${hasRealNodes ? engineSwitch(host, 'whiteboard') : nothing} ${views.menu()}
       <button class="nrw" aria-haspopup="dialog" aria-expanded=${settings.isOpen}
         @click=${settings.toggle}>Settings<i class="caret"></i></button>
       <button class="quiet" aria-expanded=${this.#hasTimeline} @click=${toggleTimeline}

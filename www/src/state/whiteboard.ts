@@ -3,6 +3,7 @@
  * use nothing else, so they work on any ring that implements it. Nodes are given by their names.
  */
 
+import type { SentCounts } from '../../shared/links/traffic';
 import type { Command } from '../engine/actions';
 import type { Heartbeat, KeyView, OpKind, OpView } from '../engine/types';
 import type { Fault } from './faults';
@@ -27,6 +28,9 @@ export interface BoardRequest {
 /** What a client remembers of a request, however old that is. */
 export type Receipt = Pick<OpView, 'id' | 'client' | 'kind' | 'key' | 'outcome' | 'versions'>;
 
+/** A key's copies. `unreported` has the indices of the real nodes that have not reported theirs. */
+export type BoardKey = KeyView & { unreported?: number[] };
+
 /** One node has begun a gossip exchange with another. */
 export interface BoardExchange {
   id: number;
@@ -47,14 +51,16 @@ export type Pace =
 
 export interface BoardClock {
   readonly pace: Pace;
+  /** Replaces the usual words for the pace. */
+  readonly note?: string;
   /** The run's milliseconds that pass in one second on the screen. */
   readonly rate: number;
   /** Whether `nextHop` has anything to show. */
   readonly hasHop: boolean;
   pause(): Promise<void>;
   play(): void;
-  /** Lets the messages in flight arrive, and leaves the clock paused. */
-  nextHop(): Promise<void>;
+  /** Lets the messages in flight arrive, and leaves the clock paused. Absent if they cannot be held. */
+  readonly nextHop?: () => Promise<void>;
   /** Goes to the end of a wait that is sped up. */
   skip?(): Promise<void>;
 }
@@ -72,12 +78,40 @@ export interface BoardHistory {
   reshape(shape: Shape): Promise<Command[]>;
 }
 
+/** What the host of a real node reports. A field is absent while the page does not know it. */
+export interface NodeHost {
+  /** For example "a worker in this tab". */
+  place?: string;
+  journalBytes?: number;
+  /** Its messages to other nodes while a page has watched it. */
+  sent?: SentCounts;
+  /** How many of its keys and hints the snapshot does not list. */
+  unlisted?: number;
+}
+
+/** What only real nodes have. */
+export interface BoardHosts {
+  /** The page adds no node to a ring of this size. */
+  readonly nodesMax: number;
+  /** Stored keys that are not from this page's requests, newest first. */
+  readonly otherKeys: readonly string[];
+  /** Whether the nodes store keys that are not watched. */
+  readonly hasUnwatchedKeys: boolean;
+  /** That of the selected node. */
+  readonly host: NodeHost | undefined;
+  /** On a ring with both transports, a number for each node. A BroadcastChannel connects equal ones. */
+  readonly channels: readonly number[] | undefined;
+  /** Whether a request was held or under way at a time. Real nodes do not date their responses. */
+  isInFlight(request: OpView, at_ms: number): boolean;
+}
+
 export interface BoardEngine {
   /** The store from which the ring is drawn. Its snapshot has the selected key and node. */
   readonly run: RunView;
   readonly ui: UiState;
   readonly clock: BoardClock;
   readonly history?: BoardHistory;
+  readonly hosts?: BoardHosts;
   /** The faults that a node's menu offers. */
   readonly faults: readonly Fault[];
   /** The clients' requests, newest first. */
@@ -91,7 +125,7 @@ export interface BoardEngine {
   /** Names the keys that `viewOf` is to know. */
   watch(keys: readonly string[]): void;
   /** Returns a watched key's copies at the time of the snapshot, once they are known. */
-  viewOf(key: string): KeyView | undefined;
+  viewOf(key: string): BoardKey | undefined;
   /** Turns a number that the visitor has typed into a position. Absent if no key can be placed. */
   positionOf?(text: string): Promise<number>;
   /** Resolves to the request's id, once the snapshot has it. */

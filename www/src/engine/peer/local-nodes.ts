@@ -26,6 +26,7 @@ interface LocalNode {
   release(): void;
   /** The ring's settings, as far as they were known when the node started. */
   settings: RingSettings | undefined;
+  hasLetterTokens: boolean;
   /** The zone with which it started. */
   zone: string | undefined;
 }
@@ -39,6 +40,8 @@ export class LocalNodes {
   readonly failed = new Set<string>();
   /** The ring's settings, once they are known. Every node that starts here gets them. */
   settings: RingSettings | undefined;
+  /** The ring's partitioning, likewise. */
+  hasLetterTokens = false;
   /** Whether this tab may start the stored nodes of a zone. Another window may own them. */
   mayRun: (zone: string) => boolean = () => true;
   /** After the first listing, it also names the store of the journals. */
@@ -184,7 +187,9 @@ export class LocalNodes {
   /** Restarts a node with the ring's settings, unless it has started with them. */
   reconfigure(name: string): Promise<void> | undefined {
     const [{ settings }, node] = [this, this.#nodes.get(name)];
-    if (!settings || !node || (node.settings && areSame(node.settings, settings))) return undefined;
+    if (!settings || !node) return undefined;
+    const hasSettings = node.settings && areSame(node.settings, settings);
+    if (hasSettings && node.hasLetterTokens === this.hasLetterTokens) return undefined;
     this.#stop(name);
     return this.#restart([name], [name], node.zone);
   }
@@ -263,8 +268,18 @@ export class LocalNodes {
       this.#stop(name);
       this.lost.add(name);
     };
+    const { settings, hasLetterTokens } = this;
     const supervisor: Supervisor = new Supervisor(
-      { config: this.settings, ...options, formerMembers, zone, zones, link: this.#link, name },
+      {
+        config: settings,
+        hasLetterTokens,
+        ...options,
+        formerMembers,
+        zone,
+        zones,
+        link: this.#link,
+        name,
+      },
       {
         log: (line) => this.#events.warn(`${name}: ${line}.`),
         failed: (reason) => this.#failed(name, reason),
@@ -272,7 +287,7 @@ export class LocalNodes {
       },
       this.#queue,
     );
-    this.#nodes.set(name, { supervisor, release: claim.release, settings: this.settings, zone });
+    this.#nodes.set(name, { supervisor, release: claim.release, settings, hasLetterTokens, zone });
     const wasLost = this.lost.delete(name);
     this.#store.keep();
     void claim.lost.then(claimLost);

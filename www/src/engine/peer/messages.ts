@@ -21,6 +21,8 @@ export interface NodeOptions {
   seedAddress?: string;
   /** A setting that is left out has the value in the node's journal, or else its default. */
   config?: Partial<RingSettings>;
+  /** Whether the ring gives each node one token, at the position of its letter. */
+  hasLetterTokens?: boolean;
   /** Whether the node has no journal, so that its data ends with its worker. */
   isTransient?: boolean;
   faults?: FaultState;

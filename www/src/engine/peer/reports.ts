@@ -1,6 +1,7 @@
 /** Polls the nodes of a ring as an observer, and keeps the latest report of each. */
 
 import { Peer, RingObserver } from '../../../pkg/dynamo_peer.js';
+import type { KeyPage } from '../../../shared/generated/api';
 import type { Timers } from '../../../shared/host/clock';
 import type { Target } from '../../../shared/links/dialler';
 import { addressesBeside, Observer } from '../../../shared/observer/observer';
@@ -23,6 +24,10 @@ export interface Observed {
   /** The last that it reported of each, which a killed node keeps. */
   view: ReportedView | null;
   key: KeyReport | null;
+  /** Like `key`, with the further keys. */
+  named: KeyReport[];
+  /** The first of its own keys, if its last report was to list them. */
+  page?: KeyPage;
   runtime?: Runtime;
 }
 
@@ -57,6 +62,7 @@ const FAULT_TIMEOUT_MS = 8_000;
 const SILENT_MS = 2_500;
 /** How long `refresh` waits for slow nodes. */
 const REFRESH_MS = 300;
+const NAMED_KEYS_MAX = 8;
 
 export class Reports {
   /** Answers what has happened on the ring. */
@@ -70,6 +76,10 @@ export class Reports {
   view: ReportedView | null = null;
   /** The key whose versions and hints the nodes report. */
   key = '';
+  /** They report on these keys too, as far as a report has room. */
+  furtherKeys: readonly string[] = [];
+  /** The node whose reports also list its own keys. */
+  listedNode: number | undefined;
   readonly faults = new RingFaults({
     send: (node, fault) => this.call(node, 'fault', fault, FAULT_TIMEOUT_MS),
     isLocal: (node) => this.#connection.links.hasChannelTo(node),
@@ -288,10 +298,12 @@ export class Reports {
     const cursor = { incarnation, fromEvent: node?.next_event, viewDigest: node?.view_digest };
     const askedAt = performance.now();
     const gossip = this.observer.gossipQuery(id, askedAt) ?? undefined;
+    const keys = this.key ? [...new Set([this.key, ...this.furtherKeys])] : [];
+    const page = id === this.listedNode ? '' : undefined;
     const poll: Promise<void> = this.call(
       id,
       'report',
-      { keys: this.key ? [this.key] : [], ...cursor, gossip },
+      { keys: keys.slice(0, NAMED_KEYS_MAX), page, ...cursor, gossip },
       // Through a class's relay, a poll makes two round trips.
       this.#options.dialsVia ? SILENT_MS : 2 * SILENT_MS,
     )
@@ -335,10 +347,13 @@ export class Reports {
     // A killed worker runs, with its journal, until its page has terminated it.
     if (report.node) report.killed = null;
     if (report.killed?.isDiskLost && observed.key) observed.key = { ...observed.key, copies: [] };
+    if (report.killed?.isDiskLost) observed.page = undefined;
     const { node, killed } = report;
     if (killed) this.observer.onStopped(observed.id, killed.isDiskLost, now);
     if (!node) return;
     observed.key = node.named[0] ?? null;
+    observed.named = node.named;
+    observed.page = report.page;
     observed.view = node.view ?? observed.view;
     for (const { id = 0, name } of node.view?.ring.nodes ?? []) this.names.set(id, name);
     if (node.view) this.#chooseView();
@@ -358,11 +373,12 @@ export class Reports {
 function hasNews(before: Report | null, report: Report | null): boolean {
   const stateOf = (one: Report | null): string =>
     JSON.stringify(
-      one?.node ? { ...one, sent: null, gossip: null, node: { ...one.node, ...VOLATILE } } : one,
+      one?.node ? { ...one, ...VOLATILE_HOST, node: { ...one.node, ...VOLATILE } } : one,
     );
   return Boolean(report?.node?.events_ms.length) || stateOf(before) !== stateOf(report);
 }
 
+const VOLATILE_HOST = { sent: null, gossip: null, journalBytes: 0 };
 const VOLATILE = { now_ms: 0, next_event: 0, observation: '', events_ms: [], view: null };
 
 const unobserved = (id: number): Observed => ({
@@ -372,4 +388,5 @@ const unobserved = (id: number): Observed => ({
   isSilent: false,
   view: null,
   key: null,
+  named: [],
 });

@@ -146,7 +146,7 @@ export class Supervisor {
   }
 
   #standIn(killed: FaultState, formerMembers: string[], zones?: NodeZones): void {
-    const { link, name, zone, config } = this.#options;
+    const { link, name, zone, config, hasLetterTokens } = this.#options;
     const id = this.started?.id ?? 0;
     let state = killed;
     const faults: Faults = new Faults(
@@ -161,7 +161,7 @@ export class Supervisor {
           setTimeout(() => {
             if (faults.isKilled || this.#stopStandingIn !== stop) return;
             stop();
-            const former = { formerMembers, zones };
+            const former = { formerMembers, zones, hasLetterTokens };
             const restarted = this.#spawn({ link, name, zone, config, faults: state, ...former });
             restarted.catch((error: Error) => this.#fail(error.message));
           });

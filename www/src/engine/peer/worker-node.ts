@@ -67,6 +67,7 @@ export async function startNode(options: NodeOptions, scope: WorkerScope): Promi
     kept_mib_max: KEPT_MIB_MAX,
     zone,
     founder_zones: zonesOfNodes(founders, zones),
+    letter_tokens: options.hasLetterTokens,
   };
   const log = (line: string): void => send({ event: 'log', line });
   logIgnoredSetting(config, log);

@@ -7,7 +7,7 @@ import { type RingPlan, SHOP_RING } from '../../live/hosting/stored';
 import { type StartCounts, StartMark } from '../../live/hosting/unfinished-start';
 import type { LiveRing } from '../../live/ring';
 import { goToRing } from '../../state/ring-address';
-import { CART_SIZES, memoryNote, SHOP_SIZES, smallerSize } from './ring-sizes';
+import { BOARD_SIZES, memoryNote, SHOP_SIZES, smallerSize } from './ring-sizes';
 import { StartOver } from './start-over';
 
 const INPUT_EVENTS = ['pointerdown', 'click', 'keydown', 'wheel'];
@@ -88,7 +88,7 @@ export class FailureScreen {
   /** Opens the dialog with this size selected, or else the current ring's. */
   chooseSize = (nodes?: number): void => {
     const { own } = this.#ring;
-    const sizes = own === SHOP_RING ? SHOP_SIZES : CART_SIZES;
+    const sizes = own === SHOP_RING ? SHOP_SIZES : BOARD_SIZES;
     if (own) this.dialog.open({ ...own.get(), ...(nodes && { nodes }) }, sizes);
   };
 

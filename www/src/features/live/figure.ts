@@ -1,4 +1,4 @@
-/** The live ring's figure, in which a key's mark selects the key whose copies are shown. */
+/** The figure of a live shop or a class, in which a key's mark selects the key whose copies are shown. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { channelsOf } from '../../live/observing/transports';
@@ -6,12 +6,9 @@ import type { LiveRing } from '../../live/ring';
 import { reused } from '../../state/same';
 import { RingFigure } from '../../ui/ring/figure';
 import type { Point } from '../../ui/ring/geometry';
-import type { Scene } from '../../ui/ring/scene';
 import type { OpenCount } from '../../ui/ring/side-panels';
 import type { LiveGeometry } from '../../ui/ring/sockets';
 import type { NodeAction } from '../../ui/view';
-import { detectionOf } from './narration';
-import { recordingLabelPlace } from './recording-words';
 
 export class LiveFigure extends RingFigure {
   #withChannels: LiveGeometry | undefined;
@@ -23,7 +20,6 @@ export class LiveFigure extends RingFigure {
     private readonly followWrite: (via: number[]) => void,
   ) {
     super(ring, host, actions);
-    ring.ui.detection = () => detectionOf(ring);
   }
 
   protected override get isOverview(): boolean {
@@ -40,12 +36,7 @@ export class LiveFigure extends RingFigure {
 
   protected override layers(): TemplateResult {
     const note = html`<p class="playback-note">A recording</p>`;
-    return html`${super.layers()} ${recordingLabelPlace(this.ring) === 'stage' ? note : nothing}`;
-  }
-
-  /** The cross of a lost message stays for as long as the request is paused. */
-  protected override sceneChanges(): Partial<Scene> {
-    return { playing: !this.ring.holding?.isPaused };
+    return html`${super.layers()} ${this.ring.stage.isReplaying ? note : nothing}`;
   }
 
   protected override showKey(key: string): void {

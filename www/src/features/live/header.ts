@@ -1,4 +1,4 @@
-/** The header of a live ring, with the menu that leads to the shop, Ann's cart and the stress test. */
+/** The header of a live ring, with the menu that leads to the shop, the whiteboard and the stress test. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { DEFAULT_SETTINGS, settingsText } from '../../../shared/ring-settings';
@@ -7,12 +7,12 @@ import { isWatched } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
 import { count } from '../../state/text';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
+import { engineSwitch } from '../../ui/engine-switch';
 import { header, placeLink, quorumSettings } from '../../ui/header';
-import { recordingLabelPlace } from './recording-words';
 
 const SCREENS = {
   shop: ['A busy shop', 'Shoppers use real nodes while you kill some'],
-  cart: ['Ann’s cart', 'One key on a small ring, message by message'],
+  board: ['Whiteboard', 'A few keys on a small ring, message by message'],
   stress: ['Stress test', 'Count the acknowledged writes that a partition loses'],
 } as const;
 
@@ -37,14 +37,20 @@ export class LiveHeader {
 
   template(screen: ScreenName | 'story'): TemplateResult {
     const { ring, host, toggleKeys } = this.options;
-    const places = html`${placeLink(host, 'course', 'Course')}
-      ${placeLink(host, 'whiteboard', 'Whiteboard', 'quiet to-whiteboard')}
-      ${placeLink(host, 'explore', 'Explore')}
-      <span class="quiet" aria-current="page">Live ring</span>`;
     if (ring.room) {
-      const middle = html`<p><span>${this.#note('cart')}</span></p>`;
+      const middle = html`<p><span>${this.#note('class')}</span></p>`;
       return header({ host, title: ring.room.title, middle, links: nothing, toggleKeys });
     }
+    const isOnBoard = screen === 'board' || (screen === 'story' && !ring.isShop);
+    const place = (query: string, name: string, look: string, isCurrent = false) =>
+      isCurrent
+        ? html`<span class="quiet" aria-current="page">${name}</span>`
+        : placeLink(host, query, name, `quiet ${look}`);
+    const places = html`${place('course', 'Course', '')}
+      ${place('whiteboard', 'Whiteboard', 'to-whiteboard', isOnBoard)} ${place('explore', 'Explore', '')}
+      ${place(SHOP_RING.query, 'Live ring', 'to-live', !isOnBoard)}`;
+    if (screen === 'board')
+      return header({ host, middle: this.#boardBar(), links: places, toggleKeys, look: 'top' });
     if (screen === 'story') return header({ host, middle: nothing, links: places, toggleKeys });
     const middle = html`<div class="bar">${this.#menu(screen)}
       <span class="ring-note">${this.#note(screen)}</span>
@@ -67,12 +73,19 @@ export class LiveHeader {
       : html`<span class="nrw" title=${settingsText(settings)}>${text}</span>`;
   }
 
-  #note(screen: ScreenName): TemplateResult | string {
-    const { ownName, local, members, holding } = this.options.ring;
-    if (holding?.op) return html`<b>Real nodes, held between messages</b>`;
+  /** A phone has the switch in its sheet. */
+  #boardBar(): TemplateResult | typeof nothing {
+    const { ring, host } = this.options;
+    const note = this.#note('board');
+    if (ring.ui.isPhone && !ring.ownName) return nothing;
+    return html`<div class="bar">${ring.ui.isPhone ? nothing : engineSwitch(host, 'live')}
+      <span class="ring-note">${note}</span></div>`;
+  }
+
+  #note(screen: ScreenName | 'class'): string {
+    const { ownName, local, members } = this.options.ring;
     if (screen === 'stress')
       return 'Five clients and five fresh nodes. Your own ring is not touched.';
-    if (recordingLabelPlace(this.options.ring) === 'header') return html`<b>A recording</b>`;
     if (screen === 'shop') return members.length > 0 ? count(members.length, 'real node') : '';
     const isNode = local?.names.includes(ownName);
     if (isShared(this.options.ring)) {
@@ -81,8 +94,8 @@ export class LiveHeader {
         : 'Another tab uses this ring';
       return `${cause}, so requests are recordings.`;
     }
-    const subject = isNode ? `This tab is node ${ownName} of a live ring.` : 'Real nodes.';
-    return `${subject} Messages are shown slowly.`;
+    const subject = isNode ? `This tab is node ${ownName} of a live ring.` : '';
+    return screen === 'class' ? `${subject || 'Real nodes.'} Messages are shown slowly.` : subject;
   }
 
   #menu(shown: ScreenName): TemplateResult {
@@ -104,7 +117,7 @@ export class LiveHeader {
   #queryOf(screen: ScreenName): string | undefined {
     const { visit } = this.options.ring;
     if (visit.kind !== 'own' || (screen === 'shop') === Boolean(visit.isShop)) return undefined;
-    return { shop: SHOP_RING.query, cart: CART_RING.query, stress: `${CART_RING.query}&stress` }[
+    return { shop: SHOP_RING.query, board: CART_RING.query, stress: `${CART_RING.query}&stress` }[
       screen
     ];
   }

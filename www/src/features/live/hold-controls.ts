@@ -1,13 +1,19 @@
-/** How the visitor pauses a held request or a recording, and steps through a held one. */
+/**
+ * How the visitor pauses a held request or a recording, and steps through a held one. Real time
+ * does not stop, so a pause while nothing plays waits for the next request.
+ */
 
-import { html, nothing, type TemplateResult } from 'lit';
+import type { TemplateResult } from 'lit';
 import type { LiveRing } from '../../live/ring';
-import type { Clicker, KeyPress } from '../../state/keys';
+import type { Clicker } from '../../state/keys';
+import type { BoardClock, Pace } from '../../state/whiteboard';
 import { mainButton } from '../../ui/main-button';
 
-export class HoldControls {
+export class HoldControls implements BoardClock {
+  readonly rate = 1000;
   /** The replay's `endedAt` when the visitor paused it. A later fault ends the pause too. */
   #pausedReplay: number | undefined;
+  #pausesNext = false;
 
   /** `isAtWork` says whether the caption tells of a request or a handoff in progress. */
   constructor(
@@ -16,41 +22,54 @@ export class HoldControls {
   ) {
     ring.ui.on('change', this.#paceReplay);
     ring.ui.on('menu', this.#paceReplay);
-    ring.ui.on('script', this.#resume);
+    ring.ui.on('script', this.play);
   }
 
   stop(): void {
     this.ring.ui.off('change', this.#paceReplay);
     this.ring.ui.off('menu', this.#paceReplay);
-    this.ring.ui.off('script', this.#resume);
+    this.ring.ui.off('script', this.play);
     this.ring.replay.setPaused(false);
   }
 
-  /** Returns the main button, while a held request or a recording plays. */
+  get pace(): Pace {
+    if (this.#isPaused) return { is: 'paused' };
+    return { is: this.#isPlaying ? 'slowed' : 'steady' };
+  }
+
+  /** Says whether a fault can still hit what the picture shows. */
+  get note(): string {
+    const { holding, stage } = this.ring;
+    if (holding?.op) return 'Real nodes, held between messages';
+    if (stage.isReplaying) return 'A recording';
+    return this.#pausesNext ? 'The next request will wait' : '';
+  }
+
+  get hasHop(): boolean {
+    return this.ring.holding?.isPaused ?? false;
+  }
+
+  /** Once used, it stays while its hop plays, so that its button keeps the focus. */
+  get nextHop(): BoardClock['nextHop'] {
+    const { holding } = this.ring;
+    return holding?.isPaused || holding?.hasStepped ? async () => holding.nextHop() : undefined;
+  }
+
+  async pause(): Promise<void> {
+    this.#setPaused(true);
+  }
+
+  play = (): void => this.#setPaused(false);
+
+  /** Returns the main button of the guided steps, while a held request or a recording plays. */
   button(): TemplateResult | undefined {
     if (!this.#isPlaying) return undefined;
-    const toggle = this.#toggle;
-    return mainButton(this.#isPaused ? { label: 'Continue', act: toggle } : { pause: toggle });
+    const pause = (): void => this.#setPaused(true);
+    return mainButton(this.#isPaused ? { label: 'Continue', act: this.play } : { pause });
   }
 
   clicker(): Clicker | undefined {
-    return this.#isPlaying ? { next: this.#resume } : undefined;
-  }
-
-  /** Returns what Space does. */
-  onSpace({ onButton }: KeyPress): (() => void) | null {
-    return !onButton && this.#isPlaying ? this.#toggle : null;
-  }
-
-  /** Once used, the button stays while its hop plays, so that it keeps the focus. */
-  nextHopButton(): TemplateResult | typeof nothing {
-    const { holding } = this.ring;
-    if (!holding?.isPaused && !holding?.hasStepped) return nothing;
-    const step = (): void => {
-      if (holding.isPaused) holding.nextHop();
-    };
-    return html`<button class="btn next-hop" aria-disabled=${!holding.isPaused} @click=${step}
-      >Next hop</button>`;
+    return this.#isPlaying ? { next: this.play } : undefined;
   }
 
   get #isPlaying(): boolean {
@@ -59,23 +78,23 @@ export class HoldControls {
   }
 
   get #isPaused(): boolean {
-    return this.ring.holding?.isPaused ?? this.#pausedReplay === this.ring.replay.endedAt;
+    const { holding, replay } = this.ring;
+    return this.#pausesNext || (holding?.isPaused ?? this.#pausedReplay === replay.endedAt);
   }
 
   #setPaused(isPaused: boolean): void {
     const { holding, replay, ui } = this.ring;
+    this.#pausesNext = isPaused && !this.#isPlaying;
     if (holding) holding.setPaused(isPaused);
-    else this.#pausedReplay = isPaused ? replay.endedAt : undefined;
+    else this.#pausedReplay = isPaused && !this.#pausesNext ? replay.endedAt : undefined;
     ui.changed();
   }
 
-  #resume = (): void => this.#setPaused(false);
-
-  #toggle = (): void => this.#setPaused(!this.#isPaused);
-
-  /** A recording waits only while its Pause or Continue button is shown. */
+  /** A recording waits only while a button can continue it. */
   #paceReplay = (): void => {
-    const { holding, replay, ui } = this.ring;
+    const { holding, replay, ui, isShop } = this.ring;
+    if (isShop) this.#pausesNext = false;
+    if (this.#pausesNext && this.#isPlaying) this.#setPaused(true);
     const isWanted = this.#pausedReplay !== undefined || ui.isNodeMenuOpen;
     const mayWait = isWanted && !holding && this.#isPlaying;
     if (!mayWait) this.#pausedReplay = undefined;

@@ -4,15 +4,15 @@ import { keyHash } from '../../../pkg/dynamo_peer.js';
 import { factsOf } from '../../account/facts';
 import type { KeyView, OpView } from '../../engine/types';
 import type { Commands } from '../../live/acting/commands';
+import { isYetToBeShown } from '../../live/board-requests';
 import type { LiveRing } from '../../live/ring';
 import { zonesOf } from '../../state/shop/zones';
 import type { Versioning } from '../../state/versions';
 import type { KeyRequest, KeyRing } from '../../ui/key-form/key-client';
 import { keysAddress } from '../../ui/key-form/key-curl';
-import { isYetToBeShown } from './narration';
 
 /** A real ring would keep a tombstone that supersedes nothing for good. */
-function checkDelete(request: KeyRequest, commands: Commands): void {
+export function checkDelete(request: KeyRequest, commands: Commands): void {
   // The form passes no context only if its read has failed.
   if (!request.context)
     throw new Error('Nothing was deleted, because the key could not be read first. Try again.');

@@ -1,9 +1,11 @@
 /** Gives the narrator the facts of a live ring, and carries out the action that it offers. */
 
+import type { Timers } from '../../../shared/host/clock';
 import type { OpView } from '../../engine/types';
-import { type Commands, requestFrom } from '../../live/acting/commands';
+import { type Commands, requestFrom, type Unrouted } from '../../live/acting/commands';
 import type { HoldPlan } from '../../live/acting/held-request';
 import { canHold } from '../../live/acting/ring-hold';
+import { isYetToBeShown } from '../../live/board-requests';
 import { awaitedLeaverOf, type Member } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
 import { ANN, BOB, Cart } from '../../narrator/cart';
@@ -23,9 +25,6 @@ import type { Versioning } from '../../state/versions';
 import { focusOf } from '../../ui/ring/focus';
 import type { Question } from './confirmations';
 import { hasCutHandoff } from './recording-words';
-
-/** A request is reported within this time after its response, or never. */
-const REPORTED_MS = 2_000;
 
 /** These tell of a request or a handoff in progress. */
 const AT_WORK: readonly Statement['is'][] = [
@@ -65,6 +64,22 @@ export function detectionOf({ detection, run, client }: LiveRing): Detection | u
     : undefined;
 }
 
+/** Holds the ring for a request, if it can be held. Resolves when the hold is over. */
+export async function sendShown(
+  ring: LiveRing,
+  commands: Commands,
+  request: Unrouted,
+  { onSent, ...plan }: HoldPlan & { onSent?(op: OpView): void } = {},
+): Promise<void> {
+  const send = (clock?: Timers) => {
+    const sent = commands.request(request, clock);
+    onSent?.(sent.op);
+    return sent;
+  };
+  if (canHold(ring)) await ring.hold(request.key, send, plan);
+  else send();
+}
+
 export async function perform(
   ring: LiveRing,
   commands: Commands,
@@ -77,9 +92,8 @@ export async function perform(
     // The cart stays writable while all its replicas are down.
     const read = get && { ...requestFrom('get', get, client), trustsFallbacks: true };
     const request = put ? requestFrom('put', put, client) : read;
-    if (request && canHold(ring))
-      await ring.hold((clock) => commands.request(request, clock), plan);
-    else if (read) commands.request(read);
+    const quorum = ring.quorums[put ? 'w' : 'r'];
+    if (request) await sendShown(ring, commands, { ...request, quorum }, plan);
     else await Promise.all(commandsOf(action).map((command) => commands.run(command, client)));
   } else if (action.do === 'adopt') await commands.adopt(action.nodes);
   else {
@@ -217,17 +231,6 @@ function leaversOf({ reports, members }: LiveRing): LiveFacts['leavers'] {
     const isKilled = report?.killed?.isDiskLost === false && members.every((one) => one.id !== id);
     return report && (isTransferring || isKilled) ? { name: report.name, isTransferring } : [];
   });
-}
-
-/** The response arrives before the nodes' reports do, and the caption must not run ahead. */
-export function isYetToBeShown({ replay, client }: LiveRing, op: OpView): boolean {
-  const { outcome, started_ms, latency_ms = 0 } = op;
-  const tag = client.tagOf(op);
-  // A fault may have kept the request from being reported.
-  const isRecent =
-    started_ms >= replay.endedAt && performance.now() < started_ms + latency_ms + REPORTED_MS;
-  const isDue = outcome === 'pending' || (outcome === 'ok' && isRecent);
-  return replay.requests.every((one) => one.tag !== tag) && (isDue || replay.awaits(tag));
 }
 
 /** If every data centre's window is closed at the start, no node can report that there is a ring. */

@@ -1,4 +1,4 @@
-/** The panel beside a live ring: where its nodes run, its faults, and what else can be done. */
+/** The panels beside a live ring: where its nodes run, its health, and what else can be done. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { areSame, DEFAULT_SETTINGS, settingsText } from '../../../shared/ring-settings';
@@ -7,24 +7,19 @@ import type { Commands } from '../../live/acting/commands';
 import { HOSTS, type Host, type Member, partitionOf } from '../../live/observing/members';
 import { transportsOf } from '../../live/observing/transports';
 import type { LiveRing } from '../../live/ring';
-import { CART } from '../../state/content/scenarios';
 import { zoneNames } from '../../state/shop/scenario';
-import { shortened } from '../../state/text';
-import { KEY_FORM_TITLE, KeyForm } from '../../ui/key-form/key-form';
 import { tintsOf } from '../../ui/ring/turns';
 import { panel } from '../../ui/shop/health-panel';
 import { headline, reason } from '../../ui/shop/health-words';
 import { modelSentence } from '../../ui/shop/outcomes-words';
 import { tintOf } from '../../ui/tint';
 import { countdowns, FAULT_TIME } from './countdowns';
-import { liveKeyRing } from './key-ring';
 import { problems } from './problems';
 import { healthOf, shoppersButton } from './shop-widgets';
 
 const LOCAL_HOST = /^wss?:\/\/(localhost|127\.|10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|\[::1\])/;
 
 export class Panel {
-  readonly form: KeyForm;
   /** The nodes chosen for one side of a network partition, while that form is open. */
   #side: Set<string> | null = null;
 
@@ -32,30 +27,31 @@ export class Panel {
     private readonly ring: LiveRing,
     private readonly commands: Commands,
     private readonly stressLink: () => TemplateResult,
-  ) {
-    this.form = new KeyForm(liveKeyRing(ring, commands), {
-      draft: { key: CART, value: 'bread', via: '' },
-    });
-  }
+  ) {}
 
-  template(gossipButton: unknown): TemplateResult {
+  /** Shown above the whiteboard's table. */
+  alerts(): TemplateResult {
     const { ring, commands } = this;
     if (ring.members.length === 0) return html`${this.#connectionHint()}`;
-    const add = () => ring.ui.guard(commands.addNode());
-    return html`${problems(ring, commands)} ${this.#health()}
-      ${gossipButton} ${shoppersButton(ring)} ${countdowns(ring, commands)}
-      <section class="hosts"><h2>Where the nodes run</h2>
-        <ul>${this.#hosts()}</ul> ${this.#zones()} ${this.#settings()}
-        <button class="btn" data-once ?disabled=${commands.room < 1} @click=${add}
-          >${commands.room < 1 ? 'The ring is full' : 'Add a worker'}</button></section>
-      ${this.#partitionForm()}
-      <details><summary>${KEY_FORM_TITLE}</summary>${this.form.template()}</details>
-      ${this.stressLink()}
-      <details><summary>More…</summary>${this.#subject()} ${this.#invitation()} ${this.#storage()}
-      </details>`;
+    return html`${problems(ring, commands)} ${countdowns(ring, commands)}`;
   }
 
-  /** The part of it that the shop's screen folds under "More actions". */
+  /** Shown below the table. A phone has a tab for it, so there it is not folded. */
+  hosts(gossipButton: unknown): TemplateResult | typeof nothing {
+    const { ring } = this;
+    if (ring.members.length === 0) return nothing;
+    const content = html`<div class="live-tools" role="group" aria-label="Hosts">${this.#invitation()}
+      ${shoppersButton(ring)} ${this.stressLink()} ${gossipButton}
+      <section class="hosts"><h2>Where the nodes run</h2>
+        <ul>${this.#hosts()}</ul> ${this.#zones()} ${this.#settings()} ${this.#storage()}</section>
+      ${this.#health()}</div>`;
+    return ring.ui.isPhone
+      ? content
+      : html`<details class="hosts-fold"><summary class="quiet">Hosts and tools<i class="caret"></i></summary>
+          ${content}</details>`;
+  }
+
+  /** The shop's screen folds these under "More actions". */
   tools(): TemplateResult {
     const { ring } = this;
     const model = modelSentence(ring.shoppers.action.shop, zoneNames(ring.members).length);
@@ -147,36 +143,16 @@ export class Panel {
     </form></details>`;
   }
 
-  #subject(): TemplateResult {
-    const { ring } = this;
-    const { subject } = ring;
-    const recent = ring.replay.requests.map(({ key }) => key);
-    const keys = [...new Set([CART, ring.key, ...recent])].filter(Boolean).slice(0, 8);
-    const chosen = subject.kind === 'key' ? `key:${subject.key}` : subject.kind;
-    const choose = ({ target }: Event) => {
-      const { value } = target as HTMLSelectElement;
-      const kind = value as 'latest' | 'shop';
-      ring.ui.guard(
-        ring.follow(value.startsWith('key:') ? { kind: 'key', key: value.slice(4) } : { kind }),
-      );
-    };
-    const option = (value: string, text: string) =>
-      html`<option value=${value} .selected=${value === chosen}>${text}</option>`;
-    return html`<label class="field"><span>The picture follows</span><select @change=${choose}>
-      ${option('latest', 'the latest request')} ${option('shop', 'all keys')}
-      ${keys.map((key) => option(`key:${key}`, shortened(key)))}</select></label>`;
-  }
-
   #invitation(): TemplateResult | typeof nothing {
     const { link } = this.ring;
     if (!link) return nothing;
     const address = `${location.href.replace(/[?#].*/s, '')}${writeLink(link)}`;
     const select = ({ target }: Event) => (target as HTMLInputElement).select();
-    return html`<label class="field"><span>Link to this ring</span>
+    return html`<a class="btn" href=${address} target="_blank" rel="noopener">Add a node in another tab</a>
+      <label class="field"><span>Link to this ring</span>
         <input readonly .value=${address} @focus=${select} /></label>
       <p class="note">A tab that opens it becomes a node${link.via ? '' : ', in this browser only'}.
-        It holds the ring’s secret.</p>
-      <a class="btn" href=${address} target="_blank" rel="noopener">Add a node in another tab</a>`;
+        It holds the ring’s secret.</p>`;
   }
 
   #storage(): TemplateResult | typeof nothing {

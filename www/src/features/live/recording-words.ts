@@ -6,12 +6,6 @@ import type { LiveRing } from '../../live/ring';
 const TOGETHER_MS = 1_000;
 const NOUNS = { put: 'write', get: 'read', delete: 'delete' };
 
-/** Returns where the page labels a replay. On a phone, Ann's card is in the corner of the stage. */
-export function recordingLabelPlace(ring: LiveRing): 'header' | 'stage' | 'nowhere' {
-  if (!ring.stage.isReplaying || ring.holding?.op) return 'nowhere';
-  return ring.ui.isPhone && !ring.isShop && !ring.room ? 'header' : 'stage';
-}
-
 /** Whether nothing has happened since the fault that ended the replay. */
 const isJustEnded = ({ replay: { endedAt }, client, faultAt }: LiveRing): boolean =>
   (client.requests[0]?.started_ms ?? 0) <= endedAt && faultAt < endedAt + TOGETHER_MS;

@@ -3,8 +3,8 @@
 import { NODES_MAX } from '../../live/acting/commands';
 
 export const NODES_MIN = 6;
-export const CART_SIZES = [NODES_MIN, 12, 24, 36, 48];
-export const SHOP_SIZES = [...CART_SIZES, NODES_MAX];
+export const BOARD_SIZES = [3, 4, 5, 6, 7, 8, 9, 10, 11, 12, 24, 36, 48];
+export const SHOP_SIZES = [NODES_MIN, 12, 24, 36, 48, NODES_MAX];
 
 /** The memory of the tab in Chromium, fitted to `npm run bench -- live-shop`. */
 const GIGABYTES = { page: 0.2, node: 0.0096 };

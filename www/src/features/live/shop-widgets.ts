@@ -31,7 +31,7 @@ export function healthOf(
     offers,
     steps: incidentSteps(situation, run.snap?.news ?? null),
     pictures,
-    showKey: (key) => ui.guard(isShop ? ring.show(key) : ring.follow({ kind: 'key', key })),
+    showKey: (key) => ui.guard(ring.show(key)),
     selectedKey: key,
     isCompact: !isShop,
   };
@@ -72,8 +72,8 @@ export function outcomesOf(ring: LiveRing, situation: Situation, footer: unknown
 
 export function activity(ring: LiveRing, commands: Commands): TemplateResult {
   const showCart = () => ring.ui.guard(perform(ring, commands, { do: 'show-cart' }));
-  // A visitor who has come from her cart finds the way back.
-  const back = html`<button class="btn" @click=${showCart}>Show Ann’s cart</button>`;
+  // A visitor who has come from the whiteboard finds the way back.
+  const back = html`<button class="btn" @click=${showCart}>Back to the whiteboard</button>`;
   return html`${problems(ring, commands)} ${countdowns(ring, commands)}
     ${transportTable(ring.transports.rates(), hasManual(ring.ui))} ${ring.visit.isShop ? nothing : back}`;
 }

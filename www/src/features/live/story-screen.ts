@@ -96,7 +96,7 @@ export class StoryScreen {
   /** Leads from the shop, or from its recorded write, to a live write in Ann's cart. */
   goLive = (): void => {
     this.#isInCart = true;
-    this.#enter('.narration .go');
+    this.#enter('.board-time .go');
     this.ring.follower.close();
     this.writeLive();
   };
@@ -110,6 +110,6 @@ export class StoryScreen {
     this.#isInCart = false;
     this.ring.follower.close();
     this.gossip.close();
-    if (wasOpen) this.focus('.shop-caption, .follow-gossip');
+    if (wasOpen) this.focus('.shop-caption, .in-class .follow-gossip, .board-time .go');
   };
 }

@@ -59,7 +59,7 @@ export class StressLink {
     }
     void this.#show(isOpen).then(async () => {
       await this.host.updateComplete;
-      const selector = this.page ? '.narration .go' : '.stress-link';
+      const selector = this.page ? '.narration .go' : '.hosts-fold > summary, .stress-link';
       this.host.renderRoot.querySelector<HTMLElement>(selector)?.focus();
     });
   };

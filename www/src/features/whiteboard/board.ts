@@ -77,7 +77,8 @@ export class Board {
 
   /** The selected key and the latest ones, in the order of their first use. */
   get keys(): string[] {
-    const used = this.engine.receipts.map(({ key }) => key);
+    const { receipts, hosts } = this.engine;
+    const used = [...receipts.map(({ key }) => key), ...(hosts?.otherKeys ?? [])];
     const latest = [...new Set([this.engine.ui.selection.key, ...used])].filter(Boolean);
     const firstUse = (key: string): number => used.lastIndexOf(key);
     return latest.slice(0, KEYS_MAX).sort((one, other) => firstUse(other) - firstUse(one));
@@ -101,13 +102,23 @@ export class Board {
     return { n, r: Math.min(r, n), w: Math.min(w, n) };
   }
 
+  /** R and W, as far as the visitor has chosen them. */
+  get chosenQuorums(): Pick<Choices, 'r' | 'w'> {
+    const { r, w } = this.#choices;
+    return { r, w };
+  }
+
   get showsGossip(): boolean {
     return !this.#choices.hidesGossip;
   }
 
-  /** Beyond this size, nodes have neither colours nor cards. */
+  /** Beyond this size, simulated nodes have neither colours nor cards. */
+  get #nodesMax(): number {
+    return this.engine.hosts?.nodesMax ?? SMALL_RING;
+  }
+
   get canGrow(): boolean {
-    return this.engine.run.frame.nodes < SMALL_RING;
+    return this.engine.run.frame.nodes < this.#nodesMax;
   }
 
   /** A card begins with the selected key, and then keeps its own. */
@@ -138,10 +149,17 @@ export class Board {
     return narrateBoard(this.engine, this.keys);
   }
 
+  /** Tells of the latest change, if that was no action of the run. */
+  get note(): string | undefined {
+    const note = this.#note;
+    const isLatest = note?.after === this.#latestAction && note.choices === this.#choices;
+    return isLatest ? note.text : undefined;
+  }
+
   /** The caption, with its nodes marked. */
   get sentence(): string {
-    const note = this.#note;
-    if (note?.after === this.#latestAction && note.choices === this.#choices) return note.text;
+    const { note } = this;
+    if (note) return note;
     const { statement } = this;
     return statement ? boardSentence(this.engine.run, statement) : '';
   }
@@ -161,7 +179,7 @@ export class Board {
 
   get #latestAction(): string {
     const { receipts, run } = this.engine;
-    return `${receipts.length} ${run.actions.length}`;
+    return `${receipts.length} ${receipts[0]?.id} ${run.actions.length}`;
   }
 
   // ── what the controls do ────────────────────────────────────────────────────────────────────
@@ -206,7 +224,7 @@ export class Board {
 
   addNode(): Promise<void> {
     return this.#perform(async () => {
-      if (!this.canGrow) throw new Error(`The whiteboard has room for ${SMALL_RING} nodes.`);
+      if (!this.canGrow) throw new Error(`The whiteboard has room for ${this.#nodesMax} nodes.`);
       const nodes = this.engine.run.snap?.ring.nodes ?? [];
       const [via] = this.running;
       if (!via) throw new Error('No running node can record the join. Restart one first.');

@@ -2,6 +2,7 @@
 
 import { html } from 'lit';
 import { hasLeft } from '../../engine/members';
+import type { Snapshot } from '../../engine/protocol';
 import type { OpView } from '../../engine/types';
 import { isOfWorkload } from '../../state/request-names';
 import type { BoardEngine, BoardRequest } from '../../state/whiteboard';
@@ -27,6 +28,12 @@ export interface CardHost {
   begin(request: Omit<BoardRequest, 'quorum'>): Promise<OpView | undefined>;
 }
 
+function outageText({ ring, state }: Snapshot, node: string): string {
+  if (hasLeft(ring, node)) return 'has left';
+  if (!state.nodes[node]) return 'does not report';
+  return state.nodes[node].state === 'paused' ? 'is paused' : 'is down';
+}
+
 function nodeChoice(board: CardHost, client: Client): NodeChoice {
   const { run } = board.engine;
   return {
@@ -37,9 +44,7 @@ function nodeChoice(board: CardHost, client: Client): NodeChoice {
       '',
     outage(node) {
       if (!run.snap || !node || board.running.includes(node)) return undefined;
-      const isPaused = run.snap.state.nodes[node]?.state === 'paused';
-      const state = hasLeft(run.snap.ring, node) ? 'has left' : isPaused ? 'is paused' : 'is down';
-      return html`${markIcon('down')} ${nodeTag(run, node)} ${state}.`;
+      return html`${markIcon('down')} ${nodeTag(run, node)} ${outageText(run.snap, node)}.`;
     },
   };
 }

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { tied } from '../../state/content/format';
 import type { BoardClock, Shape } from '../../state/whiteboard';
+import type { Guidance } from '../../ui/board-view';
 import { markIcon } from '../../ui/marks';
 import { withDiscs } from '../../ui/node-tag';
 import { SMALL_RING } from '../../ui/tint';
@@ -92,7 +93,7 @@ export function ringControls(board: Board): TemplateResult {
   };
   return html`<div class="board-controls" role="group" aria-label="Ring">
     <div class="board-row">
-      <button class="btn" @click=${() => board.addNode()}>Add a node</button>
+      <button class="btn" data-once @click=${() => board.addNode()}>Add a node</button>
       <button class="btn board-cut" aria-expanded=${ui.picked !== null} @click=${togglePartition}
         >Partition…</button>
       <label class="check"><input type="checkbox" .checked=${live(board.showsGossip)}
@@ -107,38 +108,40 @@ export function togglePause({ engine: { clock, ui } }: Board): void {
   else ui.guard(clock.pause());
 }
 
-function paceText({ pace }: BoardClock): string {
+function paceText({ pace, note }: BoardClock): string {
+  if (note !== undefined) return note;
   if (pace.is === 'sped-up') return `Sped up ${pace.factor}×`;
   return { paused: 'Paused', slowed: 'Slow motion', steady: '' }[pace.is];
 }
 
 /** The caption, and the buttons that control time. */
-export function footer(board: Board): TemplateResult {
+export function footer(board: Board, guidance?: Guidance): TemplateResult {
   const { run, ui, clock, history } = board.engine;
-  const { remedy } = board;
+  const remedy = !guidance || guidance.offersRemedy(board.remedy?.label) ? board.remedy : undefined;
   const isPaused = clock.pace.is === 'paused';
   /** For a button that is about to go: Pause takes its focus. */
   const leaving =
     (act: () => Promise<void> | undefined) =>
     ({ currentTarget }: Event): void => {
       const bar = (currentTarget as Element).closest('.board-time');
-      bar?.querySelector<HTMLElement>('.board-pause')?.focus();
+      bar?.querySelector<HTMLElement>('.board-pause, .go:last-child')?.focus();
       ui.guard(Promise.resolve(act()));
     };
   const skip = html`<button class="quiet" data-once @click=${leaving(() => clock.skip?.())}>Skip</button>`;
   const canHop = isPaused && clock.hasHop;
+  const hop = html`<button class="btn" aria-disabled=${!canHop} title="While paused: let the messages arrive"
+    @click=${() => canHop && ui.guard(Promise.resolve(clock.nextHop?.()))}>Next hop</button>`;
+  const pause = html`<button class="btn board-pause" @click=${() => togglePause(board)}
+    >${isPaused ? 'Play' : 'Pause'}</button>`;
   return html`<section class="board-footer" aria-label="Caption and time">
     <p class="board-caption" data-announce data-testid="caption"
-      ><span>${withDiscs(run, tied(board.sentence))}</span></p>
+      ><span>${withDiscs(run, tied(guidance?.caption ?? board.sentence))}</span></p>
     <div class="board-time" role="group" aria-label="Time">
       <p class="board-pace"><span>${paceText(clock)}</span>
         ${clock.pace.is === 'sped-up' && clock.skip ? skip : nothing}</p>
-      <div class="board-row">
-        ${remedy ? html`<button class="go" @click=${leaving(() => board.act(remedy.commands))}>${remedy.label}</button>` : nothing}
+      <div class="board-row">${guidance?.beside}
+        ${remedy ? html`<button class=${guidance ? 'btn' : 'go'} @click=${leaving(() => board.act(remedy.commands))}>${remedy.label}</button>` : nothing}
         ${history ? html`<button class="btn" aria-disabled=${!history.canUndo} @click=${() => board.undo()}>Undo</button>` : nothing}
-        <button class="btn" aria-disabled=${!canHop} title="While paused: let the messages arrive"
-          @click=${() => canHop && ui.guard(clock.nextHop())}>Next hop</button>
-        <button class="btn board-pause" @click=${() => togglePause(board)}
-          >${isPaused ? 'Play' : 'Pause'}</button>
+        ${clock.nextHop ? hop : nothing} ${guidance?.replacesPause ? nothing : pause} ${guidance?.main}
       </div></div></section>`;
 }

@@ -16,6 +16,7 @@ import { RingFigure } from '../../ui/ring/figure';
 import { type Geometry, ontoCircle } from '../../ui/ring/geometry';
 import { faultActions, otherActions } from '../../ui/ring/node-actions';
 import type { Scene } from '../../ui/ring/scene';
+import type { LiveGeometry } from '../../ui/ring/sockets';
 import type { NodeAction } from '../../ui/view';
 import type { Board } from './board';
 import { drawKeyNames } from './key-names';
@@ -53,13 +54,15 @@ function nodeActions(board: Board, node: string): NodeAction[] {
 }
 
 export class BoardFigure extends RingFigure {
-  #widened: Geometry | undefined;
+  #arranged: LiveGeometry | undefined;
 
+  /** `actions` replaces the menu of a node. */
   constructor(
     private readonly board: Board,
     host: HTMLElement,
+    actions = (node: string): NodeAction[] => nodeActions(board, node),
   ) {
-    super(board.engine, host, (node) => nodeActions(board, node));
+    super(board.engine, host, actions);
   }
 
   protected override get isOverview(): boolean {
@@ -74,12 +77,13 @@ export class BoardFigure extends RingFigure {
     return true;
   }
 
-  protected override geometry(): Geometry {
+  protected override geometry(): LiveGeometry {
     const g = super.geometry();
-    if (!g.onCircle || !g.turns || g.phone) return g;
-    const wide = ontoCircle({ ...g, width: g.width * WIDENING }, g.turns);
-    this.#widened = reused(this.#widened, { ...wide, width: g.width });
-    return this.#widened;
+    const turns = g.onCircle && !g.phone && g.turns;
+    const wide = turns ? ontoCircle({ ...g, width: g.width * WIDENING }, turns) : g;
+    const { channels } = this.board.engine.hosts ?? {};
+    this.#arranged = reused(this.#arranged, { ...wide, width: g.width, channels });
+    return this.#arranged;
   }
 
   protected override keyNames(): string[] {
@@ -102,7 +106,9 @@ export class BoardFigure extends RingFigure {
 
   protected override overlay(g: Geometry): DetectionLayer | undefined {
     if (g.dots) return undefined;
-    const suspicions = this.#suspicions(g);
+    // The guided steps have marks of their own, with the age of each node's news.
+    const guided = this.board.engine.hosts && super.overlay(g);
+    const suspicions = guided ? [guided] : this.#suspicions(g);
     const boxes = suspicions.flatMap((one) => one.boxes);
     const { run } = this.board.engine;
     const keys = this.keyNames().map((key) => ({

@@ -2,8 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Version } from '../../engine/types';
-import { count, valueText } from '../../state/text';
-import type { KnownHeartbeat } from '../../state/whiteboard';
+import { bytes, count, figure, valueText } from '../../state/text';
+import type { KnownHeartbeat, NodeHost } from '../../state/whiteboard';
 import { briefVersions } from '../../ui/key-form/key-result';
 import { markIcon } from '../../ui/marks';
 import { nodeTag } from '../../ui/node-tag';
@@ -64,14 +64,37 @@ export function insidePanel(board: Board): TemplateResult | typeof nothing {
     <dt><span translate="no">${keyNameOf(run, key)}</span>
       ${hintFor ? html`<em>${markIcon('hint')} hint for ${nodeTag(run, hintFor)}</em>` : nothing}</dt>
     <dd>${briefVersions(versions, clockLabel(run))}</dd></div>`;
-  const others = copies.length - COPIES_MAX;
+  const { host } = board.engine.hosts ?? {};
+  const isListed = !host || host.unlisted !== undefined;
+  const others = Math.max(0, copies.length - COPIES_MAX) + (host?.unlisted ?? 0);
+  const empty = isListed ? html`<p>It stores no key.</p>` : nothing;
   return html`<section class="board-panel board-inside" aria-label="Inside ${name}">
     <div class="board-head"><h2>Inside ${nodeTag(run, name)}</h2>
       <button class="quiet" @click=${close}>Close</button></div>
-    ${copies.length > 0 ? html`<dl>${copies.slice(0, COPIES_MAX).map(copy)}</dl>` : html`<p>It stores no key.</p>`}
+    ${copies.length > 0 ? html`<dl>${copies.slice(0, COPIES_MAX).map(copy)}</dl>` : empty}
     ${others > 0 ? html`<p>It stores ${count(others, 'other key')}.</p>` : nothing}
-    ${isRunning ? nothing : html`<p>It is not running, so it has no heartbeats.</p>`}
-    ${peers.length > 0 ? heartbeatTable(board, peers) : nothing}</section>`;
+    ${isRunning ? nothing : html`<p>${absenceText(host)}</p>`}
+    ${peers.length > 0 ? heartbeatTable(board, peers) : nothing}
+    ${host?.place ? hostFacts(host) : nothing}</section>`;
+}
+
+function absenceText(host: NodeHost | undefined): string {
+  if (host && !host.place) return 'It does not report, so it may store more.';
+  return host && host.unlisted !== 0
+    ? 'It is not running, so it has no heartbeats, and may store more than it last reported.'
+    : 'It is not running, so it has no heartbeats.';
+}
+
+/** Shows that the node is real. */
+function hostFacts({ place, journalBytes, sent }: NodeHost): TemplateResult {
+  const fact = (name: string, value: string) =>
+    html`<li><span>${name}</span> <span translate="no">${value}</span></li>`;
+  const traffic = sent && [
+    fact('BroadcastChannel', `${figure(sent.channel)} sent`),
+    fact('WebSocket', `${figure(sent.socket)} sent`),
+  ];
+  return html`<ul class="board-host" aria-label="Host"><li><b>Runs as ${place}</b></li>
+    ${journalBytes === undefined ? nothing : fact('Journal', bytes(journalBytes))} ${traffic}</ul>`;
 }
 
 function heartbeatTable({ engine: { run } }: Board, peers: Inside['peers']): TemplateResult {

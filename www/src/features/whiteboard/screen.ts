@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { keyed } from 'lit/directives/keyed.js';
 import type { Clicker, KeyHandler, KeyPress } from '../../state/keys';
+import type { Guidance } from '../../ui/board-view';
 import { styles as cardStyles } from '../../ui/key-form/key-form';
 import type { Region, Screen, Tab } from '../../ui/mode';
 import type { Board } from './board';
@@ -23,6 +24,8 @@ export interface Surroundings {
   about?: Region;
   /** Replaces the caption and the clock, for a run that has its own pace. */
   caption?: Region;
+  /** Adds a main button to the caption and the clock. */
+  guidance?: () => Guidance;
   /** Replaces the ring's controls. */
   controls?: Region;
   /** Replaces the table and the open node. */
@@ -37,14 +40,14 @@ export class BoardScreen implements KeyHandler {
 
   screen(surroundings: Surroundings): Screen {
     const { board } = this;
-    const { header, view, about, caption, details, tools, timeline } = surroundings;
+    const { header, view, about, caption, guidance, details, tools, timeline } = surroundings;
     const { controls = () => ringControls(board) } = surroundings;
     const common: Screen = {
       look: caption ? 'whiteboard is-scripted' : 'whiteboard',
       header,
       view,
       caption,
-      footer: caption ? undefined : () => footer(board),
+      footer: caption ? undefined : () => footer(board, guidance?.()),
       details: () => this.details(details),
       timeline,
     };
@@ -82,7 +85,7 @@ export class BoardScreen implements KeyHandler {
     const { clock, ui } = this.board.engine;
     const next = async (): Promise<void> => {
       if (clock.pace.is === 'sped-up') await clock.skip?.();
-      else if (clock.hasHop) await clock.nextHop();
+      else if (clock.hasHop) await clock.nextHop?.();
     };
     return { next: () => ui.guard(next()) };
   }

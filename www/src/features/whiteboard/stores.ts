@@ -21,6 +21,8 @@ const ICONS = {
   hint: markIcon('hint'),
   /** A replica that stores nothing of the key. */
   empty: markIcon('beyond'),
+  /** A real replica that has not reported what it stores. */
+  unknown: html`<b aria-hidden="true" class="board-unknown"></b>`,
 };
 
 export type Cell = keyof typeof ICONS;
@@ -34,7 +36,7 @@ export interface Stores {
 /** The ring's cards make the same statements, so the two cannot disagree. */
 function cellOf({ role, state, versions }: CopyStatement): Cell | undefined {
   if (role.is === 'hint') return 'hint';
-  if (state === 'unknown') return undefined;
+  if (state === 'unknown') return 'unknown';
   if (state === 'missing') return role.is === 'replica' ? 'empty' : undefined;
   if (state === 'stale') return 'stale';
   if (state === 'concurrent') return 'siblings';

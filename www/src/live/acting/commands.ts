@@ -18,7 +18,7 @@ import { zoneForNewNode } from '../hosting/joining';
 import type { Windows } from '../hosting/windows';
 import { type Member, partitionOf, restartsAt, strandedOf } from '../observing/members';
 import type { ObservedRing } from '../observing/observed-ring';
-import type { Client, Request } from './client';
+import { type Client, PAGE_CLIENT, type Request } from './client';
 import type { HeldRequest } from './held-request';
 
 interface Target extends ObservedRing {
@@ -37,8 +37,6 @@ type Handlers = { [V in Verb]: (form: Form<V>, client: string) => string | Promi
 /** A page adds no node to a ring of this size. */
 export const NODES_MAX = 102;
 const RING_IS_FULL = `The page adds nodes only up to ${NODES_MAX}.`;
-/** The client name of a script. */
-const PAGE_CLIENT = 'Browser';
 
 const REQUEST_TIMEOUT_MS = 15_000;
 /** A node waits up to five seconds for the replicas, and ten for other removals. */
@@ -51,7 +49,7 @@ function isTrue(field: string, value: unknown): boolean {
   throw new Error(`${field}: found ${JSON.stringify(value)}, allowed true or false`);
 }
 
-type Unrouted = Omit<Request, 'via'> & { via?: string };
+export type Unrouted = Omit<Request, 'via'> & { via?: string };
 
 /** The node validates the fields. */
 export function requestFrom(kind: OpKind, form: Form<OpKind>, client: string): Unrouted {

@@ -15,7 +15,6 @@ const BREAKS = {
   shop: 'The shop needs running nodes',
   gossip: 'Gossip needs running clocks',
   stress: 'The stress test was opened',
-  key: 'The picture has turned to another key',
   request: 'Another request was sent',
   script: 'A script has sent a command',
   join: 'A node is being added',

@@ -28,18 +28,18 @@ export function shareWithNodes(
   members: readonly Member[],
   ui: Pick<UiState, 'guard' | 'dismissNotice'>,
 ): void {
-  const { settings, revision } = reports.view ?? {};
+  const { settings, revision, has_letter_tokens = false } = reports.view ?? {};
   if (!settings || !revision) return;
   local.settings = settings;
+  local.hasLetterTokens = has_letter_tokens;
   local.keepZones(new Map(members.map(({ name, zone }) => [name, zone])));
   for (const name of local.names) {
     const { report, view } = reports.nodes.get(local.supervisor(name)?.started?.id ?? -1) ?? {};
     if (report?.node?.membership !== 'joining' || !view) continue;
     const lacksZone = !local.zones.get(name) && members.every((member) => member.name !== name);
     const zone = lacksZone && zoneForNewNode(members, local);
-    const restarted = zone
-      ? local.assignZone(name, zone)
-      : areSame(view.settings, settings) || local.reconfigure(name);
+    const fits = areSame(view.settings, settings) && view.has_letter_tokens === has_letter_tokens;
+    const restarted = zone ? local.assignZone(name, zone) : fits || local.reconfigure(name);
     // The notice is about the ring's refusal of the node.
     if (restarted instanceof Promise) ui.guard(restarted.then(ui.dismissNotice));
   }

@@ -29,16 +29,19 @@ interface StoredRing<Link> extends RingPlan {
   link: Link;
   /** Whether all of its first nodes have started. */
   isFounded: boolean;
+  /** Whether each node stands at the position of its letter. Otherwise the ring has strategy 3. */
+  hasLetterTokens?: boolean;
   /** The earlier rings whose journals have not been deleted yet. */
   obsolete: Link[];
 }
 
 export class OwnRing {
-  /** `query` is that of the ring's address. */
+  /** `query` is that of the ring's address. New rings of up to `lettersMax` nodes get letter tokens. */
   constructor(
     readonly storedAs: string,
     readonly query: string,
     private readonly defaults: RingPlan,
+    private readonly lettersMax = 0,
   ) {}
 
   /** Returns the stored ring, or stores a new one. */
@@ -60,7 +63,10 @@ export class OwnRing {
     const name = `live-${newSecret().slice(0, 6)}`;
     const link = { ring: name, secret: newSecret(), via: '', as: '', without: [] };
     const obsolete = previous ? [...previous.obsolete, previous.link] : [];
-    return this.#write({ link, isFounded: false, obsolete, nodes, zones, settings });
+    // Only strategy 3 can balance the load of zones.
+    const hasLetterTokens = nodes <= this.lettersMax && zones.length === 0;
+    const plan = { nodes, zones, settings, hasLetterTokens };
+    return this.#write({ link, isFounded: false, obsolete, ...plan });
   }
 
   /** Founds the ring, or starts its stored nodes. This tab ran `former` before a reload. */
@@ -116,7 +122,7 @@ export class OwnRing {
   }
 }
 
-export const CART_RING = new OwnRing('dynamo.live', 'live', { nodes: 6, zones: [] });
+export const CART_RING = new OwnRing('dynamo.live', 'live', { nodes: 6, zones: [] }, 12);
 export const SHOP_RING = new OwnRing('dynamo.live-shop', 'live=shop', {
   nodes: 12,
   zones: SHOP_ZONES,

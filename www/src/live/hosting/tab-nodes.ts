@@ -69,6 +69,7 @@ export class TabNodes {
     };
     this.local = new LocalNodes(link, { changed, warn: ui.say }, this.#hasRun);
     this.local.settings = this.own?.get().settings;
+    this.local.hasLetterTokens = this.own?.get().hasLetterTokens ?? false;
     this.windows = new Windows(link.ring, {
       local: this.local,
       hasJoined: visit.kind === 'join',

@@ -4,7 +4,7 @@ import { keyHash } from '../../../pkg/dynamo_peer.js';
 import { FrameHead, FrameLost, FrameMessage, FrameNode } from '../../../pkg/frame.js';
 import { HEADER, LAYOUT, STRIDE } from '../../engine/frame';
 import type { News } from '../../engine/news';
-import type { Handoff, Snapshot } from '../../engine/protocol';
+import type { Handoff, Snapshot, Spot } from '../../engine/protocol';
 import { rangesOf } from '../../engine/ranges';
 import type {
   Holder,
@@ -22,14 +22,17 @@ import { isCartKey } from './carts';
 import { HOSTS, type Member, partitionOf } from './members';
 import { FLIGHT_MS, type Flight, type Replay, type ShownRequest } from './replay';
 
-export interface Sources {
-  /** The newest view that a node has reported. */
-  ring: Ring;
-  members: readonly Member[];
+export interface KeySources {
   key: string;
   /** Where the newest view places the key, once a node has reported that. */
   placement: KeyReport | undefined;
   copies: KeyCopies;
+}
+
+export interface Sources extends KeySources {
+  /** The newest view that a node has reported. */
+  ring: Ring;
+  members: readonly Member[];
   fateOf(exchange: string): RequestFate;
   replay: Pick<Replay, 'requests' | 'handoff' | 'news'>;
   /** The name of every node that has been a member, by its id. */
@@ -63,16 +66,9 @@ export class Picture {
   snapshot(): Snapshot {
     const { members, replay, key, copies, faultAt, mask, isShop, tints, zones } = this.#sources;
     const ring = this.#ring();
-    const view = this.#keyView(ring);
+    const view = this.keyView(ring, this.#sources);
     const news = this.#news();
     const [requestAt, handoffAt] = [replay.requests[0]?.shownAt ?? 0, replay.handoff?.shownAt ?? 0];
-    const list = view?.walk.map(({ node }) => node) ?? [];
-    const spot = view && {
-      angle: view.angle,
-      partition: view.partition,
-      list,
-      first: list[0] ?? -1,
-    };
     return {
       ring,
       news,
@@ -82,7 +78,7 @@ export class Picture {
       // The picture's time stands still between activities, so that the last one stays in view.
       now: Math.max(faultAt, news?.updated_ms ?? 0, requestAt, handoffAt),
       state: { nodes: this.#nodes(view) },
-      spots: spot ? { [mask(key)]: spot } : {},
+      spots: view ? { [mask(key)]: spotOf(view) } : {},
       live: {
         tints,
         zones,
@@ -182,8 +178,9 @@ export class Picture {
     };
   }
 
-  #keyView(ring: Ring): KeyView | null {
-    const { placement, copies, key, mask } = this.#sources;
+  /** Describes any key on `ring`, which is that of this picture's snapshot. */
+  keyView(ring: Ring, { key, placement, copies }: KeySources): KeyView | null {
+    const { mask } = this.#sources;
     if (!placement) return null;
     const { angle } = placement;
     const partition = Math.max(0, ring.ends?.findIndex((end) => end >= angle) ?? 0);
@@ -297,6 +294,11 @@ export class Picture {
   #stateOf(node: number): Holder['state'] {
     return this.#sources.members[node]?.state === 'killed' ? 'crashed' : 'up';
   }
+}
+
+export function spotOf({ angle, partition, walk }: KeyView): Spot {
+  const list = walk.map(({ node }) => node);
+  return { angle, partition, list, first: list[0] ?? -1 };
 }
 
 const isDrawn = ({ outcome, shownAt, isHeld }: ShownRequest): boolean =>

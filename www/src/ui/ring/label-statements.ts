@@ -64,11 +64,12 @@ function withoutOlderHints(held: Holder[], view: KeyView): Holder[] {
 /** Returns a statement for each node that stores the key, or should, or was asked for it. */
 export function copyStatements(
   run: RunView,
-  view: KeyView,
+  view: KeyView & { unreported?: number[] },
   asked: readonly number[] = [],
 ): CopyStatement[] {
   const n = run.snap?.ring.n ?? 0;
   const live = run.snap?.live;
+  const unreported = view.unreported ?? live?.unreported;
   const byNode = new Map<number, Holder[]>();
   for (const { node, place } of view.walk) {
     if (place && place <= n) byNode.set(node, []);
@@ -98,7 +99,7 @@ export function copyStatements(
     return {
       node,
       role: owners.length > 0 ? { is: 'hint', owners, older } : replica,
-      state: live?.unreported.includes(node) ? 'unknown' : freshness(versions, view),
+      state: unreported?.includes(node) ? 'unknown' : freshness(versions, view),
       versions,
       isDown,
       medium: run.snap?.buffering?.includes(node) ? 'memory' : isOnDisk ? 'disk' : undefined,
