@@ -71,7 +71,7 @@ test.describe('on a phone', () => {
     await expect(ring.node('C')).toHaveAccessibleName(/crashed/);
     await page.getByRole('tab', { name: 'Ann' }).tap();
     await (await speedSlider(page)).fill('800');
-    await ring.button('Put').tap();
+    await ring.card.getByRole('button', { name: 'Put' }).tap();
     await ring.responded('Saved');
   });
 

@@ -21,7 +21,7 @@ for (const [width, height] of [
     await expect(page.getByTestId('status')).toBeAttached();
     // The entries of the key are read as text.
     const rows = await controlsIn(page, '.mark-key').count();
-    expect((await controlsIn(page, '.app').count()) - rows).toBeLessThanOrEqual(27);
+    expect((await controlsIn(page, '.app').count()) - rows).toBeLessThanOrEqual(28);
     await expect(controlsIn(page, '.view')).toHaveCount(
       await controlsIn(page, '.view > .mark-key').count(),
     );

@@ -122,7 +122,7 @@ test('a trap ends the engine, shows what is known, and the run can be handed on 
   const clock = page.getByLabel('Virtual time');
   await expect.poll(async () => Number.parseFloat(await clock.innerText())).toBeGreaterThan(2);
   await ring.button('Pause').click();
-  await ring.put('milk, eggs', 'B');
+  await ring.button('Put').last().click();
 
   const panel = page.getByRole('alertdialog', { name: /^The engine stopped at \d+\.\d{3} s$/ });
   await expect(panel).toBeVisible();
@@ -136,7 +136,7 @@ test('a trap ends the engine, shows what is known, and the run can be handed on 
   await expect(panel.getByRole('link')).toHaveCount(0);
 
   const script = await copiedScript(page);
-  expect(script.map((entry) => entry.put.value)).toEqual(['milk', 'milk, eggs']);
+  expect(script.map((entry) => entry.put.value)).toEqual(['milk', 'jam']);
   const download = page.waitForEvent('download');
   await ring.button('Save report').click();
   const report = JSON.parse(readFileSync(await (await download).path(), 'utf8'));
@@ -194,7 +194,7 @@ test('a site that knows its repository links to it, and offers an issue after a 
   await damaged(page);
   const ring = await Playground.open(page);
   await ring.put('milk', 'A');
-  await ring.put('eggs', 'B');
+  await ring.button('Put').last().click();
   const panel = page.getByRole('alertdialog');
   const error = await panel.locator('code').first().innerText();
   await context.route('**/issues/new?*', (route) => route.fulfill({ body: 'A form' }));

@@ -104,9 +104,7 @@ for (const [width, height] of [
 }
 
 for (const width of [900, 390]) {
-  test(`at ${width} pixels what to do next is in sight`, async ({
-    page,
-  }) => {
+  test(`at ${width} pixels what to do next is in sight`, async ({ page }) => {
     await page.setViewportSize({ width, height: 800 });
     const reader = new Reader(await Playground.openTasks(page));
     const { ring } = reader;

@@ -31,7 +31,7 @@ test('whoever opens the link is at the same moment, sees the same, and can go ba
   const digest = await face(page, (face) => face.digest());
   const other = await context.newPage();
   await other.goto(link);
-  await expect(other.getByRole('tab', { name: 'Key' })).toHaveAttribute('aria-selected', 'true');
+  await expect(other.locator('.board-stores .is-selected')).toContainText('cart:ann');
   await expect(other.getByRole('alert')).toBeHidden();
   expect(await face(other, (face) => face.digest())).toBe(digest);
   expect((await face(other, (face) => face.state())).now_ms).toBeCloseTo(123.456789, 6);
@@ -122,7 +122,7 @@ test('a link of an earlier release opens at its moment, without a warning', asyn
       'It8gTBwzsXMw2NluVbGqXeqpXEko5cNgc1ntGevbtpi_cl_Lsz4lZRC6UQYZrsLj-Poi1x4G901tNc-yi_VhFZfP' +
       'IVamfK4_kPkOOjXmnAG6dP_ofPiFl_ID',
   );
-  await expect(page.getByRole('tab', { name: 'Key' })).toHaveAttribute('aria-selected', 'true');
+  await expect(page.locator('.board-stores .is-selected')).toContainText('cart:ann');
   await face(page, (face) => face.ready);
   expect((await face(page, (face) => face.state())).now_ms).toBe(200);
   await expect(page.getByRole('alert')).toBeHidden();
@@ -161,7 +161,6 @@ for (const width of [320, 390, 720, 899, 900, 1440]) {
     await page.setViewportSize({ width, height: 800 });
     await Playground.open(page);
     if (width < 720) await page.getByRole('tab', { name: 'Guide' }).click();
-    else if (width < 900) await page.getByRole('button', { name: 'Guide' }).click();
     await expect(page.getByRole('button', { name: 'Share' })).toHaveCount(1);
     await linkOf(page);
     const box = await page.getByRole('dialog', { name: 'Share' }).boundingBox();

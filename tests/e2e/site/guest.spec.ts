@@ -17,11 +17,11 @@ async function host(page: Page, markup: string): Promise<void> {
 test('the host page gets only the keys that the element does not use', async ({ page }) => {
   await host(
     page,
-    `<dynamo-playground layout="explore"></dynamo-playground><script>
+    `<dynamo-playground layout="explore" view="ring"></dynamo-playground><script>
       window.taken = [];
       document.addEventListener('keydown', ({ key }) => taken.push(key));</script>`,
   );
-  await page.getByLabel('value').pressSequentially('bobs');
+  await page.getByRole('group', { name: 'Bob' }).getByLabel('Value').pressSequentially('bobs');
   await (await speedSlider(page)).press('ArrowLeft');
   await page.getByRole('button', { name: 'Legend' }).press(' ');
   await node(page, 'A').press('ArrowRight');

@@ -46,7 +46,9 @@ export function labelFaults(stage: Element): string[] {
       if (gap < width / 2 - 1) faults.push(`${name(label)} covers ${name(disc)}`);
     }
   }
-  for (const control of stage.querySelectorAll('.toolbar, .key-form, .task-controls, .lesson-time')) {
+  for (const control of stage.querySelectorAll(
+    '.toolbar, .key-form, .task-controls, .lesson-time',
+  )) {
     const drawing = stage.querySelector('svg.ring');
     if (drawing && rect(control).top < rect(drawing).bottom - 1) {
       faults.push(`${control.textContent} is on the drawing`);

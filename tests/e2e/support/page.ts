@@ -208,7 +208,8 @@ export class Playground {
 
   /** Presses a button of a card, and waits until its request has begun. */
   async send(button: string | RegExp, card = this.card): Promise<void> {
-    const requests = () => face(this.page, async (it) => Object.keys((await it.state()).ops).length);
+    const requests = () =>
+      face(this.page, async (it) => Object.keys((await it.state()).ops).length);
     const before = await requests();
     await card.getByRole('button', { name: button, exact: true }).click();
     await expect.poll(requests).toBeGreaterThan(before);

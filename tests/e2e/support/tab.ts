@@ -71,8 +71,12 @@ export class Tab {
     if (!(await field.isVisible())) await this.page.getByText('Put or get your own key').click();
     await field.fill(key);
     if (value !== undefined) await this.page.getByLabel('Value', { exact: true }).fill(value);
-    const button = this.page.getByRole('button', { name: op === 'Put' ? /^(Put|Overwrite)$/ : op, exact: true });
-    if (!(await button.isVisible())) await this.page.getByRole('button', { name: 'More', exact: true }).click();
+    const button = this.page.getByRole('button', {
+      name: op === 'Put' ? /^(Put|Overwrite)$/ : op,
+      exact: true,
+    });
+    if (!(await button.isVisible()))
+      await this.page.getByRole('button', { name: 'More', exact: true }).click();
     await button.click();
   }
 

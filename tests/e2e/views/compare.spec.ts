@@ -35,7 +35,7 @@ test('sloppy beside strict: they part at one event, and one of two clients gets 
   await expect(page.getByRole('timer')).toHaveText(/^4\.3/);
   await expect(side(page, 'sloppy')).toContainText("Ann's write succeeded");
   await expect(side(page, 'strict').getByLabel('W = 2: 1 of 2')).toBeVisible();
-  const ends = page.getByRole('complementary', { name: 'Inspector' });
+  const ends = page.getByRole('complementary', { name: 'Stores' });
   await expect(ends.getByRole('row', { name: /^p3 put/ })).toHaveText(/3\d\d ms\s*timed out/);
   await expect(ends).toContainText('Both store cart:ann: milk, eggs, tea');
   // On to what the client of the other side is told.

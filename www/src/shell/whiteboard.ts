@@ -8,6 +8,7 @@ import { startsClients } from '../engine/actions';
 import type { OpView } from '../engine/types';
 import { checksBox } from '../features/checks/checks';
 import { RING_TOOLS } from '../features/ring/tools';
+import { rowsOf } from '../features/timeline/branches';
 import { Board } from '../features/whiteboard/board';
 import { settingsRow } from '../features/whiteboard/controls';
 import { BoardFigure } from '../features/whiteboard/figure';
@@ -54,10 +55,11 @@ export class SimulatedWhiteboard {
     this.#changed();
   }
 
-  /** Whether a lesson, a tour, the editor or a class has the clients' column. */
+  /** Whether a lesson, a tour, the editor, a class or a comparison has the clients' column. */
   get #hasColumn(): boolean {
     const { guide, ui } = this.parts.app;
-    return guide.isOpen || Boolean(ui.room?.title) || ui.place.draft !== null;
+    const isTaken = Boolean(ui.room?.title) || ui.place.draft !== null || ui.view === 'compare';
+    return guide.isOpen || isTaken;
   }
 
   /** A run with many tokens, nodes or keys keeps the drawing that has room for them. */
@@ -71,8 +73,11 @@ export class SimulatedWhiteboard {
   }
 
   #changed = (): void => {
-    const { ui, guide } = this.parts.app;
-    const followsRequests = !guide.isLesson && !ui.room?.title;
+    const { app } = this.parts;
+    const { ui, guide, actions } = app;
+    // A run that only plays its script keeps the key that the script is about.
+    const isImprovised = isWhiteboard(app) || actions.issuer !== undefined;
+    const followsRequests = isImprovised && !guide.isLesson && !ui.room?.title;
     if (this.isShown()) {
       this.#board.update({ followsRequests, needsKey: this.#hasOwnRing });
       // What only the inspector can show unfolds it.
@@ -131,7 +136,7 @@ export class SimulatedWhiteboard {
       about: () => widgets.scenarioGuide({ withChecks: false }),
       caption: () => this.#caption(widgets),
       tools: widgets.settings,
-      timeline: () => widgets.timeline({ isBrief: true }),
+      timeline: () => this.#timeline(widgets),
     });
   }
 
@@ -144,11 +149,16 @@ export class SimulatedWhiteboard {
       header: () => widgets.header({ offersLearn: true }),
       caption: widgets.sentence,
       details: () => this.#screen.details(() => this.#details(widgets)),
-      timeline: () => widgets.timeline({ isBrief: true }),
+      timeline: () => this.#timeline(widgets),
     };
     return this.parts.app.ui.isPhone
       ? { ...common, tabs: standardTabs(widgets, guide, actions, 'Stores') }
       : { ...common, guide: () => guideColumn(guide()), controls: actions };
+  }
+
+  /** It unfolds for a run that has branches, because they are the way back. */
+  #timeline(widgets: Widgets): unknown {
+    return widgets.timeline({ isBrief: rowsOf(this.parts.app) === 0 });
   }
 
   /** The script's events keep their captions, and an action of the visitor's gets the whiteboard's. */
@@ -171,7 +181,9 @@ export class SimulatedWhiteboard {
     const { app } = this.parts;
     const { guide, ui } = app;
     const board = this.#board;
-    const isAsked = (guide.phase === 'asked' && !guide.isIntro) || Boolean(ui.room?.step?.question && ui.room.title);
+    const isAsked =
+      (guide.phase === 'asked' && !guide.isIntro) ||
+      Boolean(ui.room?.step?.question && ui.room.title);
     const toggle = (): void => {
       this.#hasInspector = !this.#hasInspector;
       if (!this.#hasInspector) ui.select({});

@@ -63,25 +63,15 @@ export class Inspector {
   #merge: Merge;
   #events: EventList;
   #leaver: Leaver;
-  /** Until something is selected in Explore, it shows only the overview, without controls. */
-  #isOpen = false;
 
   constructor(app: Deps, merge: Merge) {
     this.#app = app;
     this.#merge = merge;
     this.#events = new EventList(app);
     this.#leaver = new Leaver(app);
-    const open = () => {
-      this.#isOpen ||= app.ui.layout === 'explore' || app.ui.room !== null;
-    };
-    for (const event of ['select', 'inspect', 'told', 'command'] as const) app.ui.on(event, open);
-    app.ui.on('opened', () => app.ui.on('opened', open), { once: true });
   }
 
   template(): TemplateResult {
-    if (!this.#isOpen && !this.#app.ui.isPhone) {
-      return html`<div class="inspected">${this.#ring()}</div>`;
-    }
     const { tab } = this.#app.ui.selection;
     if (tab !== 'node') this.#leaver.close();
     return html`<div class="itabs" role="tablist" aria-label="Inspect" @keydown=${this.#keys}>

@@ -29,7 +29,11 @@ function details(app: Deps, op: OpView): TemplateResult {
   </section>`;
 }
 
-function chooser(app: Deps, ops: readonly OpView[], shown: OpView): TemplateResult | typeof nothing {
+function chooser(
+  app: Deps,
+  ops: readonly OpView[],
+  shown: OpView,
+): TemplateResult | typeof nothing {
   const own = ops.filter(({ id }) => !isOfWorkload(id));
   if (own.length < 2 || !own.includes(shown)) return nothing;
   const choose = ({ target }: Event): void => {

@@ -53,7 +53,7 @@ export class BoardScreen implements KeyHandler {
         keyed(client, html`<div class="board-card">${board.card(client).template()}</div>`),
     );
     const description = () =>
-      about ? html`<section class="board-about" aria-label="Guide">${about()}</section>` : nothing;
+      about ? html`<aside class="board-about" aria-label="Guide">${about()}</aside>` : nothing;
     if (board.engine.ui.isPhone) {
       // The shell opens `desk` by default, and `insp` for a selection.
       const tabs: Tab[] = [
@@ -65,8 +65,8 @@ export class BoardScreen implements KeyHandler {
       ];
       return { ...common, tabs };
     }
-    const guide = () => html`<aside class="board-clients" aria-label="Clients"
-      >${description()} ${ann?.()} ${bob?.()}</aside>`;
+    const guide = () => html`<div class="board-clients">${description()}
+      <aside class="board-cards" aria-label="Clients">${ann?.()} ${bob?.()}</aside></div>`;
     return { ...common, guide, controls };
   }
 

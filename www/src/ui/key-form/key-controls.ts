@@ -44,6 +44,6 @@ export function focusSoon({ currentTarget }: Event, selector: string): void {
 
 /** Like `focusSoon`, but within the card of the control that has the event. */
 export function focusInCard({ currentTarget }: Event, selector: string): void {
-  const card = (currentTarget as Element).closest('form');
+  const card = (currentTarget as Element).closest('.key-form');
   requestAnimationFrame(() => card?.querySelector<HTMLElement>(selector)?.focus());
 }

@@ -110,11 +110,12 @@ export class Merge {
       changed();
     };
     return html`<p>${this.#origin}</p> ${textBox({ name: 'Merged value', text: this.value, onInput })}
-      ${this.choices.map((choice, index) => choiceField(choice, index, changed))}`;
+      ${this.choices.map((choice, index) => choiceField(choice, `${this.get.id} ${index}`, changed))}`;
   }
 }
 
-function choiceField(choice: MetadataChoice, index: number, changed: () => void): TemplateResult {
+/** `group` is unique on the page, where two cards may each have a merge. */
+function choiceField(choice: MetadataChoice, group: string, changed: () => void): TemplateResult {
   const name = shortened(visible(choice.name));
   const label = (value: string | null) =>
     value
@@ -125,7 +126,7 @@ function choiceField(choice: MetadataChoice, index: number, changed: () => void)
       choice.picked = value;
       changed();
     };
-    return html`<label><input type="radio" name="metadata-${index}" .checked=${choice.picked === value}
+    return html`<label><input type="radio" name="metadata ${group}" .checked=${choice.picked === value}
       @change=${pick} />${label(value)}</label>`;
   };
   return html`<div class="key-choice" role="radiogroup" aria-label="Metadata ${name}"

@@ -29,7 +29,7 @@ export function outageLine(client: KeyClient, ring: KeyRing): TemplateResult | t
   if (!outage) return nothing;
   const [other] = client.nodes;
   const choose = ({ currentTarget }: Event): void => {
-    (currentTarget as Element).closest('form')?.querySelector('select')?.focus();
+    (currentTarget as Element).closest('.key-form')?.querySelector('select')?.focus();
     client.draft.via = other ?? '';
     ring.changed();
   };
