@@ -72,6 +72,7 @@ async function withPage(t, url) {
   await page.goto(`${url}/?live#ring=edge.${SECRET}&via=${via}`);
   await sleep(SETTLE_MS);
   const idle = await count(url, 'a day with one page');
+  await page.getByText('Hosts and tools').click();
   await page.getByRole('button', { name: 'Start the shoppers' }).click();
   const shoppers = await count(url, 'one run of the shoppers', COUNTED_MS);
   // On this machine, they do not stop by themselves.

@@ -191,7 +191,7 @@ async function idleRatio(browser, url, baselineUrl) {
 async function inTab(browser, url) {
   const page = await openOwnRing(browser, url);
   const rows = [await atRest('6 nodes in a tab', /--type=renderer/)];
-  for (let i = 6; i < 24; i++) await page.getByRole('button', { name: 'Add a worker' }).click();
+  for (let i = 6; i < 24; i++) await page.getByRole('button', { name: 'Add a node' }).click();
   await page.locator('[data-node="23"]').waitFor({ timeout: 120_000 });
   rows.push(await atRest('24 nodes in a tab', /--type=renderer/));
   await page.close();

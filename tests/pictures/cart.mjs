@@ -12,7 +12,7 @@ export const pictures = {
   'held-write': { query: '?live', record: heldWrite, width: 1280 },
 };
 
-const main = (page, hasText) => page.locator('.narration .go', { hasText });
+const main = (page, hasText) => page.locator('.board-time .go', { hasText });
 const node = (page, name) => page.getByRole('button', { name: RegExp(`^Node ${name},`) });
 const menuItem = (page, action, name) =>
   page
@@ -23,7 +23,7 @@ const healthy = (page) =>
   page
     .getByTestId('status')
     .getByText(/^(Healthy|Recovered)$/)
-    .waitFor();
+    .waitFor({ state: 'attached' });
 
 /** Waits for a caption, and leaves time to read it. */
 async function show(page, sentence, ms) {
@@ -48,7 +48,6 @@ async function sloppyWrite(page) {
   await healthy(page);
   await main(page, 'Add milk').click();
   await main(page, 'Kill C').waitFor();
-  await page.getByText('Nothing is stored yet').waitFor({ state: 'hidden' });
   const end = await film(page);
   await page.waitForTimeout(500);
   await press(main(page, 'Kill C'));

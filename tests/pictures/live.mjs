@@ -35,6 +35,7 @@ async function heartbeat(page) {
 
 async function stressTest(page) {
   await ready(page);
+  await page.getByText('Hosts and tools').click();
   await page.getByRole('button', { name: 'Stress test' }).click();
   for (const name of ['Run with last write wins', 'Try a strict quorum', 'Merge the siblings']) {
     await narrated(page, name).click();

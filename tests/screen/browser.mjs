@@ -24,8 +24,9 @@ function webLocks(scheduler) {
 }
 
 /** The storage knows a ring of workers as this browser's own. */
-export function browserGlobals({ config: settings, scheduler, hosts }, isShop) {
-  const own = { link: writeLink({ ...RING, via: '' }), isFounded: false, obsolete: [], settings };
+export function browserGlobals({ config: settings, scheduler, hosts }, isShop, hasLetterTokens) {
+  const link = writeLink({ ...RING, via: '' });
+  const own = { link, isFounded: false, obsolete: [], settings, hasLetterTokens };
   const items = new Map();
   if (hosts === 'worker') items.set(`dynamo.live${isShop ? '-shop' : ''}`, JSON.stringify(own));
   const listeners = new Map();

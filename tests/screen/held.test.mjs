@@ -248,7 +248,6 @@ const ENDINGS = {
     expect(ring.held.isOver).toBe(false);
     await world.scheduler.pass(1_000);
   },
-  'The picture has turned to another key': (one) => one.run('show', () => one.ring.show('other')),
   'Another request was sent': (one) => one.run('form', () => one.form.send('get', CART, '')),
   'A node is being removed': (one) => one.run('remove', () => one.commands.remove('E')),
   'This tab is starting the nodes of another': (one) =>

@@ -3,7 +3,7 @@
 import { beforeAll, expect, test } from 'vitest';
 import { NoResponse } from '../../www/shared/observer/calls';
 import { Reports } from '../../www/src/engine/peer/reports';
-import { CartFooter } from '../../www/src/features/live/cart-footer';
+import { Guide } from '../../www/src/features/live/guide';
 import { isShared } from '../../www/src/features/live/header';
 import { liveKeyRing } from '../../www/src/features/live/key-ring';
 import { whatIfOffer } from '../../www/src/features/live/what-if';
@@ -43,9 +43,12 @@ test.each(['cart', 'shop'])(
   (kind) =>
     withVisit(RING, async (one) => {
       const { ring, commands, confirmations, shop, world } = one;
-      const hold = { button() {}, nextHopButton() {} };
-      const unused = { expectKill() {}, startOver() {}, backButton() {} };
-      const footer = new CartFooter({ ring, commands, confirmations, hold, ...unused });
+      const unused = { expectKill() {}, backButton() {}, told: () => ({}) };
+      const guide = new Guide({ ring, commands, confirmations, ...unused });
+      const footer = () => {
+        const { caption, main, offersRemedy } = guide.guidance();
+        return [plainText(caption), ...textsOf(main), offersRemedy('Restart') ? 'Restart' : ''];
+      };
       await one.press();
       const name = one.truth().replicas.find((it) => it !== 'A');
       if (kind === 'shop') await one.run('shop', () => ring.follow({ kind }));
@@ -55,7 +58,7 @@ test.each(['cart', 'shop'])(
           ? [shop.can.hosts.interruption()?.text, ...shop.repairs().map(({ label }) => label)].join(
               ' ',
             )
-          : textsOf(footer.template()).join(' ');
+          : footer().join(' ');
       await one.run('kill', () => commands.fault(name, 'kill'));
       await one.run('remove', () => void commands.remove(name));
       let looks = 0;

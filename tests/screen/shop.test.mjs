@@ -317,7 +317,7 @@ test('Ann’s cart stays in view while shoppers run, and they are named', () =>
       expect(one.narration().action.do).toBe(step);
       await one.press();
     }
-    await one.run('a cart', () => ring.follow({ kind: 'key', key: 'demo-cart-1' }));
+    await one.run('a cart', () => ring.show('demo-cart-1'));
     await world.scheduler.until(() => ring.run.snap.ops[0].key === 'demo-cart-1', 60_000);
     expect(ring.run.snap.ops[0].client).toBe('A shopper');
   }));

@@ -416,11 +416,11 @@ export class Visit {
 
 /** Opens the page on a new ring, and calls `act` with the visitor. */
 export async function withVisit(
-  { size = 6, settings: { n, r, w, ...modes }, isShop, ...ring },
+  { size = 6, settings: { n, r, w, ...modes }, isShop, hasLetterTokens, ...ring },
   act,
 ) {
   const world = new World({ ...ring, size, quorum: [n, r, w], modes });
-  const restore = replace([...world.globals(), ...browserGlobals(world, isShop)]);
+  const restore = replace([...world.globals(), ...browserGlobals(world, isShop, hasLetterTokens)]);
   const one = new Visit(world);
   one.log.push(JSON.stringify(world.config));
   try {

@@ -49,7 +49,7 @@ test('a worker that restarts greets the others, which is not called gossip', asy
     timeout: 60_000,
   });
   await page.evaluate('history.back()');
-  await expect(page.getByRole('button', { name: 'Follow gossip' })).toBeFocused();
+  await expect(live.main).toBeFocused();
 });
 
 /** Kills E among the shoppers, and then lets gossip find it without them. */
@@ -107,11 +107,11 @@ test('a failure is followed in the shop on the edge', async ({ page }) => {
   }
 });
 
-test('in Ann’s real cart, it follows the node that was killed from its menu', async ({ page }) => {
+test('on the real whiteboard, it follows the node that was killed from its menu', async ({ page }) => {
   const [live, gossip] = [await Live.open(page), new Gossip(page)];
   await live.choose('A', 'Kill A');
   await expect(live.node('A')).not.toHaveAccessibleName(/, up/, SLOW);
-  await gossip.press('Follow gossip');
+  await live.useTool('Follow gossip');
   await expect(page.getByRole('button', { name: 'Restart A' })).toBeVisible(SLOW);
   await gossip.stepTo(/suspect A .* Each decides/);
 });

@@ -34,7 +34,7 @@ test('the first minute runs on six Durable Objects, and curl appears', async ({ 
   );
   expect(replicas).toEqual(['A', 'B', 'C']);
   await member('B').put('greeting', 'hello');
-  await expect(live.caption).toContainText('An HTTP client’s write of greeting took', SLOW);
+  await expect(live.caption).toContainText('An HTTP client’s write of greeting succeeded', SLOW);
   await live.expectCopies({ D: 'hello', E: 'hello', F: 'hello' }, 'greeting');
 
   await page.goto(link.replace(SECRET, 'f'.repeat(32)));
@@ -50,12 +50,12 @@ test('a forgotten page stops its shoppers and disconnects, and says so', async (
   await page.clock.install();
   // The limits do not apply to a server on the page's own machine.
   const live = await Live.open(page, link.replace(/via=.*/, insecure));
-  const panel = page.getByRole('complementary', { name: 'Panel' });
-  await panel.getByRole('button', { name: 'Add a worker' }).click();
+  const panel = page.getByRole('complementary', { name: 'Stores' });
+  await live.addNode.click();
   await member('A').knows(4);
   await expect(panel).toContainText('The shoppers stop after 5 minutes');
-  await panel.getByRole('button', { name: 'Start the shoppers' }).click();
-  await page.getByRole('button', { name: 'Show Ann’s cart' }).click();
+  await live.useTool('Start the shoppers');
+  await page.getByRole('button', { name: 'Back to the whiteboard' }).click();
   await page.clock.fastForward('05:00');
   await expect(panel).toContainText('The shoppers stopped after 5 minutes');
   for (const use of [() => page.keyboard.press('Shift'), () => live.state()]) {
@@ -79,14 +79,15 @@ test('the first minute runs on a mixed ring, where faults need an opt-in', async
   ];
   await open.knows(5);
   const live = await Live.open(page, link);
-  await page.getByRole('button', { name: 'Add a worker' }).click();
+  await live.addNode.click();
   await guarded.knows(6);
   const hosts = page.locator('.hosts li');
   await expect(hosts).toHaveText(
     [/D\s+a worker/, /P\s+Q\s+Node proc/, /A\s+B\s+C\s+Durable/],
     SLOW,
   );
-  await expect(live.caption).toContainText('Every running node knows that D has joined', SLOW);
+  await expect(live.caption).toContainText('D joins the ring', SLOW);
+  await expect(page.getByRole('img', { name: /5 of 5 know D joined/ })).toBeVisible(SLOW);
 
   await live.choose('Q', 'Kill Q');
   await expect(page.getByRole('alert')).toContainText('start it with --allow-faults');

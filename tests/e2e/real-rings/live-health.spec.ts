@@ -9,9 +9,10 @@ import { Machine } from '../support/nodes';
 const status = (page: Page) => page.getByTestId('status');
 const marks = (page: Page, mark: string) => page.locator(`.marks [data-mark="${mark}"]`);
 
-async function killUnderLoad({ page }: Live): Promise<void> {
+async function killUnderLoad(board: Live): Promise<void> {
+  const { page } = board;
   const live = new LiveShop(page);
-  await page.getByRole('button', { name: 'Start the shoppers' }).click();
+  await board.useTool('Start the shoppers');
   await expect(marks(page, 'whole')).toHaveAttribute('data-count', '120', SLOW);
   await live.choose('C', 'Lose the disk');
   await expect(status(page)).toHaveText('Degraded');
@@ -70,7 +71,7 @@ test('the other nodes keep their colours when one is removed', async ({ page }) 
 test('a write that last write wins discards is named', async ({ page }) => {
   const live = await Live.open(page);
   await live.startOver({ Versioning: 'last write wins' });
-  await expect(page.locator('.hosts').getByText(/last write wins/i)).toBeVisible(SLOW);
+  await expect(page.locator('.hosts')).toContainText(/last write wins/i, SLOW);
   await live.partition(['A', 'B']);
   await live.press('Add milk');
   await live.press('Bob adds eggs on the other side');

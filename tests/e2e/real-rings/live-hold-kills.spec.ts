@@ -25,7 +25,7 @@ for (const kill of KILLS) {
     );
     expect(stored.sort()).toEqual(holders.filter((holder) => holder !== node));
     expect((await live.state()).ops[`${kind[0]}1`]?.outcome).toBe(outcome);
-    await expect(live.label('Ann')).toHaveAccessibleName(outcome === 'ok' ? /✓/ : /Timed out/);
+    await expect(live.ann).toContainText(outcome === 'ok' ? /Saved|Read: / : 'Failed: timed out');
     await expect(live.caption).toContainText(outcome === 'ok' ? /Ann’s/ : /timed out/);
   });
 }

@@ -34,7 +34,7 @@ test('a coordinator that is killed in the middle of a write leaves a timeout, an
   await nextHop(live);
   await live.node('A').click();
   await expectLegible(page, 'held-menu');
-  await expect(live.label('Ann')).toHaveAccessibleName(/Saving…/);
+  await expect(live.ann).toContainText('Saving…');
   await button(page, 'Kill A').click();
   await expect(live.node('A')).not.toHaveAccessibleName(/^Node A, up/, SLOW);
   await live.press('Continue');
@@ -42,7 +42,7 @@ test('a coordinator that is killed in the middle of a write leaves a timeout, an
 
   await expect(live.caption).toContainText(/Ann’s write timed out\. Yet A, B and C store it/, SLOW);
   await expect(live.caption).toBeInViewport({ ratio: 0.99 });
-  await expect(live.label('Ann')).toHaveAccessibleName(/Timed out/);
+  await expect(live.ann).toContainText('Failed: timed out');
   expect(await live.stored(CART)).toEqual({ B: 'milk', C: 'milk' });
   await expectLegible(page, 'held-timeout');
   await live.press('Read the cart');
@@ -68,7 +68,7 @@ test('a kill before the messages leave hides the write, until a repair that is n
   await expect(live.caption).toContainText('So Ann’s write took effect', SLOW);
 });
 
-test('one pause outlasts a hidden page, a question, a node’s details and two kills', async ({
+test('one pause outlasts a hidden page, a question, an open node and two kills', async ({
   page,
 }) => {
   const live = await Live.open(page);
@@ -83,10 +83,11 @@ test('one pause outlasts a hidden page, a question, a node’s details and two k
   await live.choose('E', 'Remove from the ring');
   await expect(live.main).toHaveText('Remove E');
   await button(page, 'Cancel').click();
-  await live.choose('A', 'Details');
-  const details = page.getByRole('dialog', { name: 'Node A' });
-  await expect(details).toContainText(/a worker in this tab.*1 key and 0 hints/s);
-  await expect(details).toContainText(/BroadcastChannel\s+B, C, D, E, F.*replica\s+.*A:1.*milk/s);
+  await live.choose('A', 'Look inside');
+  const inside = page.getByRole('region', { name: 'Inside A' });
+  await expect(inside.getByRole('definition')).toHaveText(['milk [A:1]']);
+  await expect(inside.locator('tbody th')).toHaveText([...'BCDEF']);
+  await expect(inside).toContainText(/a worker in this tab.*BroadcastChannel\s+[1-9]/s);
   await button(page, 'Close').click();
   for (const node of 'AB') {
     await live.choose(node, `Kill ${node}`);
@@ -140,7 +141,7 @@ test('a script goes on past a reader’s pause and menu', async ({ page }) => {
   await expect(menu).toBeVisible();
   await face(page, (playground) => playground.run());
   await expect(menu).toBeHidden();
-  await expect(live.label('Ann')).toHaveAccessibleName(/✓ Saved$/, SLOW);
+  await expect(live.ann.locator('.key-result')).toHaveText('Saved', SLOW);
 
   await live.command({ crash: { node: 'C' } });
   await pauseAfter(live, 'Add eggs', 0);
@@ -173,7 +174,7 @@ test('a write that is paused for 90 seconds at any hop is saved, and nobody is s
     await live.page.waitForTimeout(PAUSE_MS);
     await live.press('Continue');
     await expect(live.main).toHaveText('Kill C', SLOW);
-    await expect(live.label('Ann')).toHaveAccessibleName(/✓ Saved$/);
+    await expect(live.ann.locator('.key-result')).toHaveText('Saved');
     await live.expectCopies(ALL_MILK);
     expect(await suspects(live)).toEqual([]);
     await context.close();
@@ -228,13 +229,15 @@ const NOTICES: Record<string, string> = {
 
 const ENDINGS: Record<string, (live: Live) => Promise<unknown>> = {
   'a script’s command': (live) => live.command({ reconnect: {} }),
-  'the stress test': async ({ page }) => {
-    await button(page, 'Stress test').click();
+  'the stress test': async (live) => {
+    const { page } = live;
+    await live.useTool('Stress test');
     await page.locator('.views summary').click();
-    await page.getByRole('button', { name: /^Ann’s cart/ }).click();
+    await page.getByRole('button', { name: /^Whiteboard/ }).click();
   },
-  'following gossip': async ({ page }) => {
-    await page.getByRole('button', { name: 'Follow gossip' }).click();
+  'following gossip': async (live) => {
+    const { page } = live;
+    await live.useTool('Follow gossip');
     await expect(page.locator('.spread-toggle')).toBeVisible(SLOW);
     await page.goBack();
   },

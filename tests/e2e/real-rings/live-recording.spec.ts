@@ -14,7 +14,7 @@ const HOP_MS = 700;
 const holdHops = (page: Page) =>
   page.addInitScript(`{
     const later = setTimeout;
-    const card = () => document.querySelector('dynamo-playground').shadowRoot.querySelector('[data-of=Ann]');
+    const card = () => document.querySelector('dynamo-playground').shadowRoot.querySelector('[aria-label=Ann]');
     const hop = (work) => later(() => (card()?.textContent.includes('Saving') ? hop(work) : work()), ${HOP_MS});
     globalThis.setTimeout = (work, ms, ...rest) => (ms === ${HOP_MS} ? hop(work) : later(work, ms, ...rest));
   }`);
@@ -62,7 +62,7 @@ test('on workerd and workers, a kill ends the replay, and the arrows show their 
     await page.goto(link);
     const live = new Live(page);
     for (const size of [4, 5]) {
-      await page.getByRole('button', { name: 'Add a worker' }).click();
+      await live.addNode.click();
       await member('A').knows(size);
     }
     await expect(live.main).toHaveText('Add milk', SLOW);
@@ -76,7 +76,8 @@ test('on workerd and workers, a kill ends the replay, and the arrows show their 
       expect(i).toBeLessThan(60);
       await command(page, { put: { key: `key-${i}`, value: 'tea', via: 'D' } });
       await expect(live.caption).toContainText(new RegExp(`key-${i}\\b`), SLOW);
-      await expect(page.locator('.playback-note')).toHaveCount(0, SLOW);
+      await expect(live.caption).toContainText('succeeded', SLOW);
+      await expect(live.pace).toHaveText('', SLOW);
       arrows = (await page.locator('svg.ring').evaluate(arrowsOf)).filter((it) => it.from === 'D');
     }
     for (const { to, widths } of arrows) expect(widths).toHaveLength(to === 'E' ? 1 : 2);
@@ -86,21 +87,22 @@ test('on workerd and workers, a kill ends the replay, and the arrows show their 
     await page.getByRole('button', { name: 'Show Ann’s cart' }).click();
     await expect(live.main).toHaveText('Add milk', SLOW);
     await live.main.click();
-    await expect(live.label('Ann')).toContainText('Saving…', SLOW);
-    await expect(page.locator('.playback-note')).toHaveText('A recording');
+    await expect(live.ann).toContainText('Saving…', SLOW);
+    await expect(live.pace).toHaveText('A recording');
     const [coordinator = ''] = (await live.caption.innerText()).split(/\s/);
     await live.choose(coordinator, `Kill ${coordinator}`);
     await expect(live.label(coordinator)).toContainText('killed', SLOW);
     // The replay could not go on, so the kill alone has ended it.
     expect(await live.caption.innerText()).toMatch(/^That was a recording: the write had already/);
-    await expect(live.label('Ann')).toContainText('Saved');
-    await expect(page.locator('.playback-note, .annotations .arrow')).toHaveCount(0);
+    await expect(live.ann).toContainText('Saved');
+    await expect(live.pace).toHaveText('');
+    await expect(page.locator('.annotations .arrow')).toHaveCount(0);
   } finally {
     await machine.end();
   }
 });
 
-test('on a phone, the header labels a recording, and leaves Ann’s card in view', async ({
+test('on a phone, a recording is labelled, and leaves Ann’s card in view', async ({
   page,
 }) => {
   // A tab cannot hold the nodes of another.
@@ -109,8 +111,8 @@ test('on a phone, the header labels a recording, and leaves Ann’s card in view
   await holdHops(page);
   const live = await Live.open(page);
   await live.press('Add milk');
-  await expect(page.locator('.ring-note')).toHaveText('A recording', SLOW);
-  await expect(page.locator('.playback-note')).toHaveCount(0);
+  await expect(live.pace).toHaveText('A recording', SLOW);
+  for (const part of [live.pace, live.ann]) await expect(part).toBeInViewport({ ratio: 0.99 });
 });
 
 test('“WebSocket 0” opens the recipe for the edge server', async ({ page, context }) => {
@@ -130,15 +132,14 @@ test('a reload does not claim to have ended a partition that another tab keeps',
   context,
 }) => {
   const live = await Live.open(page);
-  await page.getByText('More…').click();
   const link = await page.getByLabel('Link to this ring').inputValue();
   const other = await Live.open(await context.newPage(), link.replace('#', '?live#'));
   await other.partition(['A', 'B']);
   await live.choose('F', 'Kill F');
   await expect(live.node('F')).not.toHaveAccessibleName(/, up,/, SLOW);
-  await expect(page.getByRole('button', { name: 'Heal now' })).toBeVisible(SLOW);
+  await expect(page.getByRole('button', { name: 'Heal all faults' })).toBeVisible(SLOW);
   await page.reload();
-  await expect(page.getByRole('button', { name: 'Heal now' })).toBeVisible(SLOW);
+  await expect(page.getByRole('button', { name: 'Heal the network' })).toBeVisible(SLOW);
   await expect(page.getByRole('alert')).toContainText('That ended the outage of F.', SLOW);
 });
 

@@ -233,7 +233,7 @@ test('it works with a clicker, by ear and on a phone, and each ring keeps its ad
   }
   expect(await violations(page)).toEqual([]);
   await page.locator('.views summary').click();
-  await page.getByRole('link', { name: /^Ann’s cart/ }).click();
+  await page.getByRole('link', { name: /^Whiteboard A few/ }).click();
   await expect(new Live(page).main).toHaveText('Add milk', SLOW);
   await expect(shop.nodes).toHaveCount(6);
   await page.goBack();

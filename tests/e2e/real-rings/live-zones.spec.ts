@@ -42,11 +42,10 @@ test('new nodes get the smallest zone, and zones outlast the loss of every journ
   await expect(status(page)).toHaveText('Healthy', SLOW);
   await request(live, [{ put: { key: 'k', value: 'milk' } }]);
   expect(await request(live, [{ get: { key: 'k' } }])).toEqual([['milk']]);
-  await page.getByRole('button', { name: 'Add a worker' }).click();
+  await live.addNode.click();
   await expect(zones(page)).toContainText('West (A, D, G)', SLOW);
-  await page.getByText('More…').click();
   const opened = page.context().waitForEvent('page');
-  await page.getByRole('link', { name: 'Add a node in another tab' }).click();
+  await live.useTool('Add a node in another tab');
   const other = await opened;
   const all = 'Zones: West (A, D, G), Central (B, E, H), East (C, F)';
   await expect(zones(page)).toHaveText(all, SLOW);

@@ -7,6 +7,7 @@ import { keptIn, restoreJournals } from '../support/journals';
 import { Live, SLOW } from '../support/live';
 import { Tab } from '../support/tab';
 import { shownText } from '../support/text';
+import { Whiteboard } from '../support/whiteboard';
 
 const PROJECTOR = { width: 1280, height: 720 };
 const PHONE = { width: 390, height: 750 };
@@ -72,9 +73,9 @@ test('a partition makes siblings, and a lost disk is refilled', async ({ page })
   await live.press('Read the cart');
   await live.press('Add jam');
   const items = /(milk, eggs|eggs, milk), jam/;
-  await expect(live.label('Ann')).toHaveAccessibleName(items, SLOW);
-  const [merged = ''] =
-    items.exec((await live.label('Ann').getAttribute('aria-label')) ?? '') ?? [];
+  const value = live.ann.getByLabel('Value', { exact: true });
+  await expect(value).toHaveValue(items, SLOW);
+  const merged = await value.inputValue();
   await live.expectCopies({ A: merged, B: merged, C: merged });
 
   await live.choose('B', 'Lose the disk');
@@ -83,26 +84,26 @@ test('a partition makes siblings, and a lost disk is refilled', async ({ page })
   await live.expectCopies({ A: merged, B: merged, C: merged });
 });
 
-test('the form’s two clients make siblings, whose dots tell them apart', async ({ page }) => {
+test('two clients of one node make siblings, whose dots tell them apart', async ({ page }) => {
   const live = await Live.open(page);
-  const result = page.locator('.key-form .result');
-  const put = async (client: string, value: string) => {
-    await page.getByLabel('Client').selectOption(client);
-    await page.getByLabel('Value', { exact: true }).fill(value);
-    await page.getByRole('button', { name: 'Put', exact: true }).click();
+  const board = Whiteboard.on(page);
+  const result = live.ann.locator('.result');
+  const put = async (client: 'Ann' | 'Bob', value: string) => {
+    await board.type(client, 'Value', value);
+    await board.button('Put', board.card(client)).click();
   };
-  await page.getByText('Put or get your own key').click();
-  await page.getByRole('button', { name: 'More', exact: true }).click();
-  await put('Browser', 'tea');
+  await board.button('More', live.ann).click();
+  await put('Ann', 'tea');
   await expect(result).toContainText('The put supersedes nothing', SLOW);
-  await put('Browser', 'left');
+  await put('Ann', 'left');
   await expect(result).toContainText('supersedes “tea”', SLOW);
+  await board.via('Bob', 'A');
   await put('Bob', 'right');
   await expect(live.label('A')).toHaveAccessibleName(/concurrent.*left; dot A:2.*dot A:3/, SLOW);
   await expect(page.getByRole('link', { name: /Lesson 13/ })).toBeVisible();
 
-  await page.getByLabel('Key', { exact: true }).fill('k'.repeat(1025));
-  await page.getByRole('button', { name: 'Get', exact: true }).click();
+  await board.type('Ann', 'Key', 'k'.repeat(1025));
+  await board.button('Get', live.ann).click();
   await expect(page.getByRole('alert')).toContainText('found 1025 bytes, allowed 1 to 1024');
 });
 
@@ -113,8 +114,9 @@ test('a second tab joins, its requests are drawn, and either tab kills', async (
   await expect(first.node('G')).toHaveAccessibleName(/other tab$/, SLOW);
   await expect(first.page.getByRole('img', { name: /6 of 6 know G joined/ })).toBeVisible(SLOW);
   await tab.put('greeting', '<b>hello</b>');
-  await expect(first.caption).toContainText('write of greeting took', SLOW);
-  await expect(first.label('Browser')).toHaveAccessibleName(/<b>hello<\/b>; ✓ Saved in/);
+  await expect(first.caption).toContainText('Remote Ann’s write of greeting succeeded', SLOW);
+  await expect(first.page.locator('.label.stored', { hasText: '<b>hello</b>' })).toHaveCount(3, SLOW);
+  await expect(first.ann.locator('.key-result')).toHaveCount(0);
 
   const second = new Live(tab.page);
   await first.choose('G', 'Kill G');
@@ -140,10 +142,10 @@ test('a ring keeps the settings of Start over, and new nodes take them', async (
   await live.expectCopies({ A: 'milk', B: 'milk' });
   await page.reload();
   const settings = 'N = 2, R = 2, W = 1, last write wins, strict quorum';
+  await page.getByText('Hosts and tools').click();
   await expect(page.getByText(settings)).toBeVisible(SLOW);
-  // The health panel moves the button when it appears.
   await expect(page.getByTestId('status')).toHaveText(/Healthy|Recovered/, SLOW);
-  await page.getByRole('button', { name: 'Add a worker' }).dblclick();
+  await live.addNode.dblclick();
   await expect(live.node('G')).toBeVisible(SLOW);
   const tab = await Tab.open(context, await new Tab(page).invitation());
   await tab.isMember();
@@ -186,6 +188,7 @@ test('a ring that an earlier release stored opens with its data', async ({ conte
   const later = stored.replace(/}$/, `,"settings":${settings}}`);
   await page.evaluate((text) => localStorage.setItem('dynamo.live', text), later);
   await page.reload();
+  await page.getByText('Hosts and tools').click();
   await expect(shownText(page, 'R = 1, W = 3, primaries only, blocking read repair')).toBeVisible(
     SLOW,
   );

@@ -24,7 +24,7 @@ test('three runs lose writes, lose writes and lose none, beside the visitor’s 
   await live.press('Add milk');
   await live.press('Kill C');
   await expect(live.main).toHaveText('Add eggs', SLOW);
-  await page.getByRole('button', { name: 'Stress test' }).click();
+  await live.useTool('Stress test');
   await expect(page).toHaveURL(/\?live&stress$/);
   await expect(live.main).toBeFocused();
 

@@ -21,7 +21,7 @@ test('nobody lives twice', async ({ context }) => {
   expect(await again.name()).toBe('B');
   // Closed, it can be lived again.
   await a.page.getByRole('link', { name: 'Explore' }).click();
-  await expect(a.page.getByRole('link', { name: 'Live ring' })).toBeVisible();
+  await expect(a.page.getByRole('button', { name: 'Explore', exact: true })).toBeVisible();
   const back = await Tab.open(context, `${link}&as=A`);
   await back.isMember();
   expect(await back.name()).toBe('A');
@@ -43,7 +43,7 @@ test('without Web Locks a lease keeps a node from living twice', async ({
   const link = `${await a.invitation()}&without=locks,opfs`;
   const b = await Tab.open(context, `${link}&as=Bee`);
   await b.isMember();
-  await expect(b.page.getByRole('complementary')).toContainText('a lease');
+  await expect(b.page.getByRole('complementary', { name: 'Stores' })).toContainText('a lease');
   const again = await Tab.open(context, `${link}&as=Bee`);
   await expect(
     again.page.getByRole('heading', { name: 'The live ring is not running' }),

@@ -63,7 +63,7 @@ test('a node cannot append to an IndexedDB journal that another has opened since
     );
     opening.result.close();
   });
-  await tab.page.getByRole('button', { name: 'Add a worker' }).click();
+  await new Live(tab.page).addNode.click();
   await expect(tab.page.getByRole('alert')).toContainText('another tab has opened the journal');
   await tab.sees(2);
 });
@@ -162,7 +162,8 @@ test('a ring of which no node can start offers to try again or to start over', a
   await damageHeaders(page, [...'ABCDEF']);
   await page.goto('./?live');
   await expect(page.getByTestId('caption')).toHaveText('This tab could not start its nodes.', SLOW);
-  await expect(page.locator('.narration button')).toHaveText(['Start over', 'Restart 6 nodes']);
+  await expect(new Live(page).main).toHaveText('Restart 6 nodes');
+  await expect(page.getByRole('button', { name: 'Start over' })).toBeVisible();
 });
 
 test('a node whose journal is unreadable can lose its disk, and then refills', async ({ page }) => {

@@ -89,7 +89,7 @@ test('without OPFS the journal is in IndexedDB, and as good', async ({ context, 
   killing(browserName);
   const { tabs, link } = await three(context, '&without=opfs');
   const [a, , c] = tabs;
-  await expect(c.page.getByRole('complementary')).toContainText('IndexedDB');
+  await expect(c.page.getByRole('complementary', { name: 'Stores' })).toContainText('IndexedDB');
   const accepted: string[] = [];
   await c.putOnAndOn('idb', (key) => accepted.push(key));
   await expect.poll(() => accepted.length, { timeout: 60_000 }).toBeGreaterThan(10);

@@ -171,6 +171,9 @@ test('a killed worker of the live ring recovers in WebKit', async ({ pair }) => 
   await pair.open('?live');
   // On a busy machine, real nodes time out and suspect each other, so the two rings may differ.
   const check = (state: string) => pair.check(state, { isSameState: false });
+  const openHosts = (size: typeof PHONE) =>
+    size === PHONE ? pair.click('Hosts', '[role=tab]') : pair.click('Hosts and tools', 'summary');
+  await pair.find('.board-exchange');
   await pair.until('a ring that stores a write', async ({ playground }) => {
     const { ops, nodes } = await playground.state();
     if (JSON.stringify(nodes).includes('milk')) return true;
@@ -182,18 +185,21 @@ test('a killed worker of the live ring recovers in WebKit', async ({ pair }) => 
   for (const size of SIZES) {
     await pair.resize(size);
     await choose(pair, 'Kill', 'C');
-    await pair.find(STATUS, 'Degraded');
+    await pair.find('.board-caption', 'is down');
     await check('live-degraded');
+    await openHosts(size);
+    await pair.find(STATUS, 'Degraded');
     await pair.click('Show all keys');
     await pair.find('.live.shop');
     await choose(pair, 'Restart', 'C');
     await pair.find(STATUS, 'Recovered');
     await check('live-recovered');
     await pair.click('A busy shop', '.views summary');
-    await pair.click('Ann’s cart', '.view-list button');
-    await pair.find('.live.learn');
+    await pair.click('Whiteboard', '.view-list button');
+    await pair.find('.live.whiteboard');
   }
   await pair.resize(LAPTOP);
+  await openHosts(LAPTOP);
   await pair.click('Start the shoppers');
   await pair.find('.request-outcome');
   await pair.click('More actions', 'summary');

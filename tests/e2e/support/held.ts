@@ -4,7 +4,7 @@ import { expect, type Page } from '@playwright/test';
 import { type Live, SLOW } from './live';
 
 export const heldNote = (page: Page) =>
-  page.locator('.ring-note').getByText('Real nodes, held between messages');
+  page.locator('.board-pace').getByText('Real nodes, held between messages');
 
 /** Runs in the page. It watches the page's commands to its workers, and clicks Pause. */
 function pauseAtHop(button: HTMLElement, hops: number): void {

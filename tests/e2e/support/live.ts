@@ -14,10 +14,16 @@ export class Live {
   readonly caption: Locator;
   readonly main: Locator;
   readonly nodes: Locator;
+  readonly ann: Locator;
+  /** Says whether a request is held, or a recording. */
+  readonly pace: Locator;
 
   constructor(readonly page: Page) {
     this.caption = page.getByTestId('caption');
-    this.main = page.locator('.narration .go');
+    // The stress test, and the last release, have their main button in a narration.
+    this.main = page.locator('.board-time .go, .narration .go');
+    this.ann = page.getByRole('group', { name: 'Ann', exact: true });
+    this.pace = page.locator('.board-pace');
     this.nodes = page.locator('[data-node]');
   }
 
@@ -42,6 +48,22 @@ export class Live {
     await this.main.click();
   }
 
+  /** Unfolds the hosts and tools, and returns one of their buttons. */
+  async tool(name: string): Promise<Locator> {
+    const tools = this.page.getByRole('group', { name: 'Hosts', exact: true });
+    if (!(await tools.isVisible())) await this.page.getByText('Hosts and tools').click();
+    return tools.getByRole('button', { name }).or(tools.getByRole('link', { name }));
+  }
+
+  async useTool(name: string): Promise<void> {
+    await (await this.tool(name)).click();
+  }
+
+  /** The button among the ring's controls. The main button can have the same label. */
+  get addNode(): Locator {
+    return this.page.locator('.board-controls').getByRole('button', { name: 'Add a node' });
+  }
+
   /** Chooses from a node's menu. */
   async choose(name: string, action: string): Promise<void> {
     await this.node(name).click();
@@ -59,14 +81,11 @@ export class Live {
   }
 
   async partition(side: readonly string[]): Promise<void> {
-    const boxes = this.page.getByRole('checkbox');
-    if (!(await boxes.first().isVisible()))
-      await this.page.getByText('Partition the network…').click();
-    for (const label of await this.page.locator('.side label.check').all()) {
-      await label.getByRole('checkbox').setChecked(side.includes(await label.innerText()));
-    }
-    await this.page.getByRole('button', { name: 'Partition', exact: true }).click();
-    await expect(this.page.getByRole('button', { name: 'Heal now' })).toBeVisible(SLOW);
+    await this.page.getByRole('button', { name: 'Partition…' }).click();
+    const form = this.page.getByRole('form', { name: 'Partition the network' });
+    for (const name of [...side, 'Partition'])
+      await form.getByRole('button', { name, exact: true }).click();
+    await expect(this.page.getByRole('button', { name: 'Heal the network' })).toBeVisible(SLOW);
   }
 
   state(): ReturnType<Playground['state']> {
@@ -128,10 +147,8 @@ export class Live {
     const victim = (await this.main.innerText()).replace('Kill ', '');
     const [first = '', second = ''] = replicas.filter((name) => name !== victim);
     await this.expectCopies({ [first]: 'milk', [second]: 'milk', [victim]: 'milk' });
-    // The page's own ring is held, so only a linked one measures a latency.
-    const isLinked = this.page.url().includes('#ring=');
-    const saved = isLinked ? /milk; ✓ Saved in [\d.]+ m?s/ : /milk; ✓ Saved$/;
-    await expect(this.label('Ann')).toHaveAccessibleName(saved);
+    await expect(this.ann.getByLabel('Value', { exact: true })).toHaveValue('milk');
+    await expect(this.ann.locator('.key-result')).toHaveText('Saved');
     // On a busy machine a replica responds late, and the handoff of its hint replaces the quorum.
     const quorum = this.page.getByRole('img', { name: 'W = 2: 2 of 2 replies' });
     await expect(quorum.or(this.page.locator('.annotations .arrow.hinted')).first()).toBeVisible();
@@ -178,7 +195,7 @@ export class Live {
   /** The nodes gossip, and their news of the victim ages, until all suspect it. */
   async #awaitSuspicions(victim: string): Promise<void> {
     await expect(this.page.locator('.detection .news-age').first()).toBeVisible(SLOW);
-    await expect(this.page.locator('.detection .exchange').first()).toBeAttached(SLOW);
+    await expect(this.page.locator('.board-exchange').first()).toBeAttached(SLOW);
     await expect(this.main).toHaveText('Add eggs');
     await expect(this.caption).toContainText('decided by itself to suspect', SLOW);
     await expect(this.page.locator('.detection .suspicion')).toHaveText(

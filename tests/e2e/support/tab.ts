@@ -2,6 +2,7 @@
 
 import { randomBytes } from 'node:crypto';
 import { type BrowserContext, expect, type Locator, type Page } from '@playwright/test';
+import { SLOW } from './live';
 
 interface OwnNode {
   members: string[];
@@ -25,10 +26,12 @@ export interface Outcome {
 export class Tab {
   readonly page: Page;
   readonly result: Locator;
+  readonly #card: Locator;
 
   constructor(page: Page) {
     this.page = page;
-    this.result = page.getByRole('form', { name: 'Request form' }).locator('.result');
+    this.#card = page.getByRole('group', { name: 'Ann', exact: true });
+    this.result = this.#card.locator('.result');
   }
 
   static async open(context: BrowserContext, address: string): Promise<Tab> {
@@ -66,33 +69,29 @@ export class Tab {
     return this.page.getByLabel('Link to this ring').inputValue();
   }
 
+  /** Uses Ann's card. Under More, it has Delete, and tells a result in full. */
   async #send(op: 'Put' | 'Get' | 'Delete', key: string, value?: string): Promise<void> {
-    const field = this.page.getByLabel('Key', { exact: true });
-    if (!(await field.isVisible())) await this.page.getByText('Put or get your own key').click();
-    await field.fill(key);
-    if (value !== undefined) await this.page.getByLabel('Value', { exact: true }).fill(value);
-    const button = this.page.getByRole('button', {
-      name: op === 'Put' ? /^(Put|Overwrite)$/ : op,
-      exact: true,
-    });
-    if (!(await button.isVisible()))
-      await this.page.getByRole('button', { name: 'More', exact: true }).click();
-    await button.click();
+    const card = this.#card;
+    await card.getByLabel('Key', { exact: true }).fill(key);
+    if (value !== undefined) await card.getByLabel('Value', { exact: true }).fill(value);
+    const more = card.getByRole('button', { name: 'More', exact: true, expanded: false });
+    if (await more.count()) await more.click();
+    await card.getByRole('button', { name: op === 'Put' ? /^(Put|Overwrite)$/ : op, exact: true }).click();
   }
 
   async put(key: string, value: string): Promise<void> {
     await this.#send('Put', key, value);
-    await expect(this.result).toContainText(`${key} was saved.`);
+    await expect(this.result).toContainText(`${key} was saved.`, SLOW);
   }
 
   async get(key: string, result: RegExp): Promise<void> {
     await this.#send('Get', key);
-    await expect(this.result).toHaveText(result);
+    await expect(this.result).toHaveText(result, SLOW);
   }
 
   async delete(key: string): Promise<void> {
     await this.#send('Delete', key);
-    await expect(this.result).toContainText(`${key} was deleted.`);
+    await expect(this.result).toContainText(`${key} was deleted.`, SLOW);
   }
 
   // ── many at once, by the face for automation ────────────────────────────────────────────────

@@ -51,8 +51,8 @@ import { Transports } from './observing/transports';
 import { ZoneOrder } from './observing/zone-order';
 import { Stage } from './stage';
 
-/** What the picture follows: the key of the latest request, one key, or the shop. */
-export type Subject = { kind: 'latest' | 'shop' } | { kind: 'key'; key: string };
+/** What the picture follows: the key of the latest request, or the shop. */
+export type Subject = { kind: 'latest' | 'shop' };
 
 /** News of one node's health holds the picture this long against news of another's. */
 const NEWS_MS = 8_000;
@@ -153,7 +153,7 @@ export class LiveRing extends Emitter<'reported'> {
       wantsNews: (kind, about, node) => this.#wantsNews(kind, about, node),
       showKey: async (key) => {
         // A request of a named client may still be waiting when the visitor turns to the shop.
-        if (!this.isShop) await this.#showKey(key);
+        if (!this.isShop) await this.show(key);
       },
       isBlocked: (from, to) => this.observer.reaches(from, to) === false,
       settleMs: () => (this.reports?.intervalMs ?? 0) + 50,
@@ -224,8 +224,7 @@ export class LiveRing extends Emitter<'reported'> {
   async follow(subject: Subject): Promise<void> {
     this.subject = subject;
     if (this.isShop) void this.held?.end('shop');
-    if (subject.kind === 'latest') await this.#showKey(this.#key || CART);
-    else await this.#showKey(subject.kind === 'key' ? subject.key : '');
+    await this.show(this.isShop ? '' : this.#key || CART);
     if (this.isShop) this.health?.hurry();
     this.update();
   }
@@ -235,10 +234,15 @@ export class LiveRing extends Emitter<'reported'> {
     return this.follow({ kind: 'shop' });
   }
 
-  /** Shows this key now. The shop, and a picture that follows the latest request, stay as such. */
+  /** Shows this key, once the nodes have reported on it. */
   async show(key: string): Promise<void> {
-    if (this.subject.kind !== 'latest' && !this.isShop) this.subject = { kind: 'key', key };
-    await this.#showKey(key);
+    const { reports } = this;
+    if (!reports || (key === this.#key && key === reports.key)) return;
+    reports.key = key;
+    await reports.refresh();
+    if (reports.key !== key) return;
+    this.#key = key;
+    this.update();
   }
 
   /** Holds the ring for a request of this key. Resolves when the hold is over. */
@@ -399,16 +403,6 @@ export class LiveRing extends Emitter<'reported'> {
     if (!this.room?.pollsReplicasOnly || this.reports?.isLinked(node)) return true;
     if (this.members.length <= SMALL_CLASS) return true;
     return this.member(this.ownName)?.observed?.key?.replicas.includes(node) ?? false;
-  }
-
-  async #showKey(key: string): Promise<void> {
-    const { reports } = this;
-    if (!reports || (key === this.#key && key === reports.key)) return;
-    reports.key = key;
-    await reports.refresh();
-    if (reports.key !== key) return;
-    this.#key = key;
-    this.update();
   }
 
   #wantsNews(kind: News['kind'], about: number, node: number): boolean {

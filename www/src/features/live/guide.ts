@@ -93,7 +93,7 @@ export class Guide {
   }
 
   guidance(): Guidance {
-    const { confirmations, hold, backButton } = this.parts;
+    const { commands, confirmations, hold, backButton } = this.parts;
     const { caption, action, whatIf, isWaiting } = this.#content();
     const { question } = confirmations;
     const isBusy = this.#isActing && !question;
@@ -110,7 +110,7 @@ export class Guide {
       beside,
       main: pause ?? (action || isWaiting ? mainButton(offer) : nothing),
       replacesPause: Boolean(pause ?? question),
-      offersRemedy: (label) => !question && label !== offer.label,
+      offersRemedy: (label) => !question && commands.removing.size === 0 && label !== offer.label,
     };
   }
 

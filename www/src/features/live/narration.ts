@@ -98,7 +98,7 @@ export async function perform(
   } else if (action.do === 'adopt') await commands.adopt(action.nodes);
   else {
     if (ring.follower.isSearching) ring.follower.close();
-    if (ring.subject.kind !== 'key' || ring.key !== CART) ring.subject = { kind: 'latest' };
+    ring.subject = { kind: 'latest' };
     ring.replay.choose(CART);
     await ring.show(CART);
   }

@@ -8,6 +8,8 @@ import { HOSTS, type Host, type Member, partitionOf } from '../../live/observing
 import { transportsOf } from '../../live/observing/transports';
 import type { LiveRing } from '../../live/ring';
 import { zoneNames } from '../../state/shop/scenario';
+import { placeAddress } from '../../ui/header';
+import { needsDots } from '../../ui/ring/label-statements';
 import { tintsOf } from '../../ui/ring/turns';
 import { panel } from '../../ui/shop/health-panel';
 import { headline, reason } from '../../ui/shop/health-words';
@@ -27,6 +29,7 @@ export class Panel {
     private readonly ring: LiveRing,
     private readonly commands: Commands,
     private readonly stressLink: () => TemplateResult,
+    private readonly host: HTMLElement,
   ) {}
 
   /** Shown above the whiteboard's table. */
@@ -47,7 +50,7 @@ export class Panel {
       ${this.#health()}</div>`;
     return ring.ui.isPhone
       ? content
-      : html`<details class="hosts-fold"><summary class="quiet">Hosts and tools<i class="caret"></i></summary>
+      : html`${this.#dotsLink()}<details class="hosts-fold"><summary class="quiet">Hosts and tools<i class="caret"></i></summary>
           ${content}</details>`;
   }
 
@@ -59,6 +62,13 @@ export class Panel {
       <p class="note">They send ${ring.shoppers.rate} requests a second. ${model}</p>
       ${this.#partitionForm()}
       <details><summary>Invite another tab…</summary>${this.#invitation()} ${this.#storage()}</details></div>`;
+  }
+
+  #dotsLink(): TemplateResult | typeof nothing {
+    const { run } = this.ring;
+    if (!run.snap?.key || !needsDots(run, run.snap.key)) return nothing;
+    return html`<a class="quiet dots-link" href=${placeAddress('lesson=13', this.host)} target="_blank"
+      >What is a dot? Lesson 13</a>`;
   }
 
   #health(): TemplateResult | typeof nothing {

@@ -45,7 +45,7 @@ function middleOfWidestRange(nodes: readonly NodeForm[], [low = 0, high = 0]: nu
 }
 
 /** A whiteboard's own first nodes return to their positions. Any other halves the widest range. */
-function resized(scenario: ScenarioJson, size: number): NodeForm[] {
+export function resized(scenario: ScenarioJson, size: number): NodeForm[] {
   const { hash_space } = configOf(scenario);
   const founders = foundersOf(scenario);
   const usual = foundersOf(NEW_WHITEBOARD);
