@@ -1,9 +1,11 @@
-/** Every example scenario is legible at the end of each step, in both layouts and on a phone. */
+/** Every example and every lesson is legible on the whiteboard, and an example at each step in Learn. */
 
-import { test } from '@playwright/test';
+import { expect, test } from '@playwright/test';
 import type { Step } from '../../../www/src/state/content/format';
-import { LAPTOP, PHONE } from '../support/drawing';
+import { expectLegible, LAPTOP, PHONE } from '../support/drawing';
 import { animations } from '../support/page';
+import { outOfReach } from '../support/reach';
+import { LESSONS } from '../support/reader';
 import { SCENARIOS } from '../support/scenarios';
 import { type Size, sweep, type Tools } from '../support/sweep';
 
@@ -62,5 +64,31 @@ for (let first = 0; first < SCENARIOS.length; first += BATCH) {
     await animations(page, 'skip');
     await page.goto('/');
     await sweep(page, { scenarios, sizes: [PHONE, LAPTOP] }, walk);
+  });
+}
+
+for (const [index, { guide }] of LESSONS.entries()) {
+  const number = index + 1;
+  test(`lesson ${number} is legible on the whiteboard, and hides the table in a question`, async ({
+    page,
+  }) => {
+    const step = guide.findIndex(({ ask }) => ask);
+    await page.setViewportSize(LAPTOP);
+    await animations(page, 'skip');
+    await page.goto(`/?lesson=${number}&step=${step + 1}&layout=explore`);
+    await expect(page.locator('.app.whiteboard')).toHaveAttribute('aria-busy', 'false');
+    const unsure = page.getByRole('button', { name: 'Not sure' });
+    const next = page.locator('.lesson .go');
+    while (!(await unsure.isVisible())) await next.press('Enter');
+    const table = page.getByRole('table', { name: 'Who stores what' });
+    await expect(table).toBeHidden();
+    await unsure.click();
+    await expect(table).toBeVisible();
+    await expect(next).toHaveAttribute('aria-disabled', 'false');
+    for (const size of [LAPTOP, PHONE]) {
+      await page.setViewportSize(size);
+      await expectLegible(page, `lesson-${number}-whiteboard`);
+      expect.soft(await outOfReach(page)).toEqual([]);
+    }
   });
 }

@@ -72,6 +72,13 @@ export class SimulatedWhiteboard {
     return !isLarge && (isWhiteboard(app) || givenTurns(ring) !== null);
   }
 
+  /** The other drawing picks the sides of a partition with the toolbar's form. */
+  get #hasToolbar(): boolean {
+    const { app } = this.parts;
+    const hasRing = ['', 'ring', 'messages'].includes(app.ui.view);
+    return !this.#hasOwnRing && (hasRing || !isWhiteboard(app));
+  }
+
   #changed = (): void => {
     const { app } = this.parts;
     const { ui, guide, actions } = app;
@@ -119,7 +126,7 @@ export class SimulatedWhiteboard {
     const { app } = this.parts;
     const common = {
       view: this.#hasOwnRing ? this.#ring : undefined,
-      controls: this.#hasOwnRing ? undefined : () => this.#ringTools(widgets),
+      controls: this.#hasToolbar ? () => this.#ringTools(widgets) : undefined,
       details: () => this.#details(widgets),
     };
     if (isWhiteboard(app)) {
@@ -192,7 +199,7 @@ export class SimulatedWhiteboard {
     const details = () => html`<div class="board-inspector">
       ${guide.isLesson ? nothing : widgets.health({ isCompact: true })} ${widgets.inspector()}
       ${guide.isLesson ? nothing : checksBox(app)}
-      ${this.#hasOwnRing ? widgets.tools(['load']) : nothing}</div>`;
+      ${this.#hasToolbar || this.#hasColumn ? nothing : widgets.tools(['load'])}</div>`;
     return html`${widgets.viewDetails()} ${isAsked ? nothing : storesTable(board)}
       ${isAsked || this.#hasInspector ? nothing : insidePanel(board)}
       <button class="quiet board-fold" aria-expanded=${this.#hasInspector} @click=${toggle}

@@ -1,6 +1,7 @@
 /** The choices of a card: its node, its side of a partition, its client and its context. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { guard } from 'lit/directives/guard.js';
 import { live } from 'lit/directives/live.js';
 import { CLIENTS, type ContextChoice, type KeyClient, type KeyRing } from './key-client';
 import { textOf } from './key-controls';
@@ -18,9 +19,10 @@ export function nodeField(client: KeyClient, ring: KeyRing): TemplateResult {
     client.draft.via = textOf(event);
     ring.changed();
   };
-  // The brackets let a typed A choose that node.
+  // A thousand options are rendered only when they change. The brackets let a typed A choose that node.
+  const options = () => nodes.map((one) => option(one, one || '(any)', one === node));
   return html`<label class="key-via"><span>via</span><select translate="no" aria-label="via"
-    @change=${choose}>${nodes.map((one) => option(one, one || '(any)', one === node))}</select></label>`;
+    @change=${choose}>${guard([node, ...nodes], options)}</select></label>`;
 }
 
 /** Says that the card's node cannot serve it, and offers one that can. */
