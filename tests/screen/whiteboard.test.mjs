@@ -1,9 +1,9 @@
 // The whiteboard on real hosts. After each random action, its table and open node must agree with the journals.
 
 import { beforeAll, expect, test } from 'vitest';
+import WHITEBOARD from '../../www/content/whiteboard.json';
 import { newestVersions } from '../../www/pkg/dynamo_peer.js';
 import { Rng } from '../../www/shared/rng';
-import WHITEBOARD from '../../www/content/whiteboard.json';
 import { LiveBoard } from '../../www/src/features/live/board';
 import { HoldControls } from '../../www/src/features/live/hold-controls';
 import { Board } from '../../www/src/features/whiteboard/board';
@@ -283,7 +283,9 @@ test('a paused request waits while the visitor selects another row and a node', 
     await one.run('kill', () => board.act([{ crash: { node: 'B' } }]));
     await one.run('play', () => clock.play());
     await until(one, () => isAtRest(one));
-    expect(plainText(board.sentence)).toMatch(/^B went down .* Bob’s write timed out\. Yet B, C and D store it/);
+    expect(plainText(board.sentence)).toMatch(
+      /^B went down .* Bob’s write timed out\. Yet B, C and D store it/,
+    );
     expect(ring.ui.notice).toBe('');
   }));
 

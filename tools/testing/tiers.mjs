@@ -177,7 +177,11 @@ export const TIERS = {
       spec('views/versions'),
       spec('walker/walker'),
       spec('whiteboard/controls'),
-      spec('whiteboard/rows', 'on a projector'),
+      spec('whiteboard/real', 'each engine keeps'),
+      spec('whiteboard/real', 'a sceptic'),
+      spec('whiteboard/real', 'no gossip is drawn'),
+      spec('whiteboard/rows', 'the simulator, on a projector'),
+      spec('whiteboard/rows', 'workers, on a projector'),
       spec('whiteboard/ways'),
     ],
     // Firefox runs the tests of features in which browsers differ.
@@ -277,6 +281,7 @@ export const TIERS = {
       spec('site/offline', 'a visit gets the published release'),
       spec('site/offline', 'a deleted offline copy'),
       spec('site/single'),
+      spec('whiteboard/rows', 'workers, on a projector'),
     ],
     rust: [
       'src/protocol/membership/balance_tests.rs',

@@ -107,7 +107,9 @@ test('a failure is followed in the shop on the edge', async ({ page }) => {
   }
 });
 
-test('on the real whiteboard, it follows the node that was killed from its menu', async ({ page }) => {
+test('on the real whiteboard, it follows the node that was killed from its menu', async ({
+  page,
+}) => {
   const [live, gossip] = [await Live.open(page), new Gossip(page)];
   await live.choose('A', 'Kill A');
   await expect(live.node('A')).not.toHaveAccessibleName(/, up/, SLOW);

@@ -102,9 +102,7 @@ test('on workerd and workers, a kill ends the replay, and the arrows show their 
   }
 });
 
-test('on a phone, a recording is labelled, and leaves Ann’s card in view', async ({
-  page,
-}) => {
+test('on a phone, a recording is labelled, and leaves Ann’s card in view', async ({ page }) => {
   // A tab cannot hold the nodes of another.
   await Live.open(await page.context().newPage());
   await page.setViewportSize({ width: 390, height: 664 });

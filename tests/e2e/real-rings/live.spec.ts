@@ -115,7 +115,10 @@ test('a second tab joins, its requests are drawn, and either tab kills', async (
   await expect(first.page.getByRole('img', { name: /6 of 6 know G joined/ })).toBeVisible(SLOW);
   await tab.put('greeting', '<b>hello</b>');
   await expect(first.caption).toContainText('Remote Ann’s write of greeting succeeded', SLOW);
-  await expect(first.page.locator('.label.stored', { hasText: '<b>hello</b>' })).toHaveCount(3, SLOW);
+  await expect(first.page.locator('.label.stored', { hasText: '<b>hello</b>' })).toHaveCount(
+    3,
+    SLOW,
+  );
   await expect(first.ann.locator('.key-result')).toHaveCount(0);
 
   const second = new Live(tab.page);

@@ -76,7 +76,9 @@ export class Tab {
     if (value !== undefined) await card.getByLabel('Value', { exact: true }).fill(value);
     const more = card.getByRole('button', { name: 'More', exact: true, expanded: false });
     if (await more.count()) await more.click();
-    await card.getByRole('button', { name: op === 'Put' ? /^(Put|Overwrite)$/ : op, exact: true }).click();
+    await card
+      .getByRole('button', { name: op === 'Put' ? /^(Put|Overwrite)$/ : op, exact: true })
+      .click();
   }
 
   async put(key: string, value: string): Promise<void> {

@@ -76,6 +76,7 @@ function partitionForm(board: Board, side: Set<number>): TemplateResult {
 
 export function settingsRow(board: Board): TemplateResult {
   const { members, quorums, engine } = board;
+  if (members.length === 0) return html`<div class="board-row"></div>`;
   const nMax = Math.min(N_MAX, members.length, engine.history?.nMax ?? 0);
   return html`<div class="board-row">
     ${shapeField(board, 'Nodes', { now: members.length, most: SMALL_RING }, (nodes) => ({ nodes }))}
@@ -87,15 +88,16 @@ export function settingsRow(board: Board): TemplateResult {
 /** The form for a partition takes the place of the settings, so that the ring keeps its size. */
 export function ringControls(board: Board): TemplateResult {
   const { ui, startOver } = board.engine;
+  const isStarting = board.members.length === 0;
   const togglePartition = (): void => {
     ui.picked = ui.picked ? null : new Set();
     ui.changed();
   };
   return html`<div class="board-controls" role="group" aria-label="Ring">
     <div class="board-row">
-      <button class="btn" data-once @click=${() => board.addNode()}>Add a node</button>
-      <button class="btn board-cut" aria-expanded=${ui.picked !== null} @click=${togglePartition}
-        >Partition…</button>
+      <button class="btn" data-once ?disabled=${isStarting} @click=${() => board.addNode()}>Add a node</button>
+      <button class="btn board-cut" ?disabled=${isStarting} aria-expanded=${ui.picked !== null}
+        @click=${togglePartition}>Partition…</button>
       <label class="check"><input type="checkbox" .checked=${live(board.showsGossip)}
         @change=${() => board.toggleGossip()} />Show gossip ${markIcon('gossip')}</label>
       ${startOver ? html`<button class="quiet" data-once @click=${() => ui.guard(startOver())}>Start over</button>` : nothing}
