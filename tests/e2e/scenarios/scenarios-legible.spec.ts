@@ -83,12 +83,15 @@ for (const [index, { guide }] of LESSONS.entries()) {
     const table = page.getByRole('table', { name: 'Who stores what' });
     await expect(table).toBeHidden();
     await unsure.click();
-    await expect(table).toBeVisible();
+    // Lesson 10 is about membership, and has no key.
+    await expect(table).toBeVisible({ visible: number !== 10 });
     await expect(next).toHaveAttribute('aria-disabled', 'false');
     for (const size of [LAPTOP, PHONE]) {
       await page.setViewportSize(size);
       await expectLegible(page, `lesson-${number}-whiteboard`);
-      expect.soft(await outOfReach(page)).toEqual([]);
+      // The diamonds of many keys overlap, and the arrow keys reach them.
+      const unreachable = (await outOfReach(page)).filter((one) => !one.startsWith('Key '));
+      expect.soft(unreachable).toEqual([]);
     }
   });
 }

@@ -200,7 +200,7 @@ export class SimulatedWhiteboard {
       ${guide.isLesson ? nothing : widgets.health({ isCompact: true })} ${widgets.inspector()}
       ${guide.isLesson ? nothing : checksBox(app)}
       ${this.#hasToolbar || this.#hasColumn ? nothing : widgets.tools(['load'])}</div>`;
-    return html`${widgets.viewDetails()} ${isAsked ? nothing : storesTable(board)}
+    return html`${widgets.viewDetails()} ${isAsked || board.keys.length === 0 ? nothing : storesTable(board)}
       ${isAsked || this.#hasInspector ? nothing : insidePanel(board)}
       <button class="quiet board-fold" aria-expanded=${this.#hasInspector} @click=${toggle}
         title="Details, Why?, the events, the checks and loads">Inspector<i class="caret"></i></button>
