@@ -179,6 +179,7 @@ export const TIERS = {
       spec('whiteboard/controls'),
       spec('whiteboard/real', 'each engine keeps'),
       spec('whiteboard/real', 'a sceptic'),
+      spec('whiteboard/real', 'a stored ring with letter tokens'),
       spec('whiteboard/real', 'no gossip is drawn'),
       spec('whiteboard/rows', 'the simulator, on a projector'),
       spec('whiteboard/rows', 'workers, on a projector'),

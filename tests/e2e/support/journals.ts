@@ -43,8 +43,8 @@ async function toIndexed(kept: Kept): Promise<void> {
 const STORES = { opfs: toOpfs, indexeddb: toIndexed };
 export type Kind = keyof typeof STORES;
 
-/** A sample without a commit in its name has journal format 1. */
-export const keptIn = (sample: Kind | `${Kind}-f505fc1`): Kept =>
+/** A sample that is named only after its store has journal format 1. */
+export const keptIn = (sample: Kind | `${Kind}-f505fc1` | 'opfs-letter-tokens'): Kept =>
   JSON.parse(
     readFileSync(
       new URL(`../../fixtures/released/browser/${sample}.json`, import.meta.url),

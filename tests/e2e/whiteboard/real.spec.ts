@@ -3,7 +3,9 @@
 import { type BrowserContext, expect, test } from '@playwright/test';
 import { violations } from '../support/accessible';
 import { expectLegible, PROJECTOR } from '../support/drawing';
+import { keptIn, restoreJournals } from '../support/journals';
 import { Live } from '../support/live';
+import { Tab } from '../support/tab';
 import { SLOW, Whiteboard, WORKERD, WORKERS } from '../support/whiteboard';
 
 const CURRENT = { A: 'current', B: 'current', C: 'current' };
@@ -171,6 +173,20 @@ test('Start over makes a ring of 3 or 12 on the circle, and keeps its larger siz
     await expectLegible(page, `real-${size}`);
   }
   await board.send('Ann', 'Put', 'store it');
+});
+
+test('a stored ring with letter tokens opens with its positions and its data', async ({ page }) => {
+  await page.goto('/');
+  await restoreJournals(page, 'opfs', keptIn('opfs-letter-tokens'));
+  const link = '#ring=kept.00112233445566778899aabbccddeeff';
+  const stored = `{"link":"${link}","isFounded":true,"obsolete":[],"nodes":3,"zones":[],"hasLetterTokens":true}`;
+  await page.evaluate((text) => localStorage.setItem('dynamo.live', text), stored);
+  const live = await Live.open(page);
+  const board = new Whiteboard(page);
+  await expect(live.nodes).toHaveCount(3);
+  const places = await Promise.all((await live.nodes.all()).map((it) => board.placeOf(it)));
+  expect(places.map(({ degrees }) => degrees)).toEqual(DEGREES.slice(0, 3));
+  await new Tab(page).get('value', /has the value:\s+milk\s+vector clock/);
 });
 
 test('on workerd, a request is a recording, and a kill counts down', async ({ page }) => {

@@ -203,8 +203,10 @@ export class SimulatedWhiteboard {
       ${this.#hasToolbar || this.#hasColumn ? nothing : widgets.tools(['load'])}</div>`;
     return html`${widgets.viewDetails()} ${isAsked || board.keys.length === 0 ? nothing : storesTable(board)}
       ${isAsked || this.#hasInspector ? nothing : insidePanel(board)}
-      <button class="quiet board-fold" aria-expanded=${this.#hasInspector} @click=${toggle}
-        title="Details, Why?, the events, the checks and loads">Inspector<i class="caret"></i></button>
+      <div class="board-tools board-fold">
+        <button class="quiet" aria-expanded=${this.#hasInspector} @click=${toggle}
+          title="Details, Why?, the events, the checks and loads">Inspector<i class="caret"></i></button>
+        ${isWhiteboard(app) && !this.#hasColumn && !ui.isPhone ? this.#runTools() : nothing}</div>
       ${this.#hasInspector ? details() : nothing}`;
   }
 
@@ -222,17 +224,23 @@ export class SimulatedWhiteboard {
   #tools(): TemplateResult {
     const { app, views, settings, host } = this.parts;
     const hasRealNodes = app.ui.isWhole && !app.ui.room && !originOf(app);
+    return html`<div class="board-tools">${hasRealNodes ? engineSwitch(host, 'whiteboard') : nothing} ${views.menu()}
+      <button class="nrw" aria-haspopup="dialog" aria-expanded=${settings.isOpen}
+        @click=${settings.toggle}>Settings<i class="caret"></i></button>
+      ${app.ui.isPhone ? this.#runTools() : nothing}</div>`;
+  }
+
+  /** The header has no room for them, so a wide screen has them beside the inspector's button. */
+  #runTools(): TemplateResult {
+    const { app } = this.parts;
     const toggleTimeline = (): void => {
       this.#hasTimeline = !this.#hasTimeline;
       app.ui.changed();
     };
-    return html`<div class="board-tools">${hasRealNodes ? engineSwitch(host, 'whiteboard') : nothing} ${views.menu()}
-      <button class="nrw" aria-haspopup="dialog" aria-expanded=${settings.isOpen}
-        @click=${settings.toggle}>Settings<i class="caret"></i></button>
-      <button class="quiet" aria-expanded=${this.#hasTimeline} @click=${toggleTimeline}
+    return html`<button class="quiet" aria-expanded=${this.#hasTimeline} @click=${toggleTimeline}
         >Timeline<i class="caret"></i></button>
       <button class="quiet" title="Edit the JSON of this run" @click=${app.ui.link({ draft: '' })}
-        >Editor</button></div>`;
+        >Editor</button>`;
   }
 
   /** In free play, a clicker's Back returns to the lesson. */
