@@ -341,11 +341,11 @@ test('a ring with a starting node is not held, and an error ends a hold', () =>
     const load = () => new Promise((resolve) => setTimeout(resolve, 1_000, disk.bytes));
     Object.assign(disk, { load });
     await one.run('restart', () => commands.restart('E'));
-    await one.run('hold', () => ring.hold(send));
+    await one.run('hold', () => ring.hold(CART, send));
     expect(ring.ui.notice).toMatch(/^A node is still starting, so the request cannot be held/);
 
     await world.scheduler.pass(5_000);
-    const error = await one.run('hold', () => ring.hold(() => commands.request({ key: '' })));
+    const error = await one.run('hold', () => ring.hold('', () => commands.request({ key: '' })));
     expect([error?.message, stopped(one)]).toEqual([expect.stringContaining('key'), []]);
     expect(ring.held.phase.reason).toBe('error');
   }));

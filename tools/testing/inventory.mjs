@@ -107,12 +107,12 @@ export function faultsOf(table, tests) {
 }
 
 /**
- * A title's numbers may be computed, so its numbers and the texts between them are searched singly.
+ * A title may be composed, so its numbers and the texts between them and its commas are searched singly.
  * @param {string} file
  * @param {string} [title]
  */
 function hasTitle(file, title) {
   if (!title) return true;
   const source = readFileSync(`${root}/${file}`, 'utf8');
-  return title.split(/(\d+)/).every((piece) => source.includes(piece));
+  return title.split(/(\d+|, )/).every((piece) => source.includes(piece));
 }

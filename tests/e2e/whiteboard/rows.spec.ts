@@ -1,4 +1,4 @@
-/** Seven things that a teacher improvises, with real clicks and animations on, on every engine. */
+/** Seven things that a teacher improvises, with real clicks: in the simulator, on workers and on workerd. */
 
 import { expect, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
