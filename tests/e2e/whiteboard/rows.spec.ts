@@ -84,7 +84,7 @@ for (const engine of ENGINES) {
         await board.send('Bob', 'Get', /Bob’s read (timed out|was rejected)/);
         await expect(board.card('Bob')).toContainText('Failed');
         await board.via('Bob', 'B');
-        await board.send('Bob', 'Get', /returned “milk, eggs” from .*\(R\s=\s2\)/);
+        await board.send('Bob', 'Get', /returned “milk, eggs”: .* responded \(R\s=\s2\)/);
         await expect(board.card('Bob')).toContainText('Read: milk, eggs');
         await expectShown(board, 2, 8);
         await board.expectTruePicture(CART, split);
@@ -123,7 +123,7 @@ for (const engine of ENGINES) {
 
         await board.press('Add a node');
         await expect(board.caption).toHaveText(
-          'G joins the ring. So cart:ann moves from C to G and apple moves from D to G.',
+          'G joins the ring. So a replica of cart:ann moves from C to G and a replica of apple moves from D to G.',
         );
         const { radius } = await board.placeOf(board.node('A'));
         expect(await board.placeOf(board.node('G'))).toEqual({ degrees: 95, radius });

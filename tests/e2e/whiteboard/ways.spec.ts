@@ -19,7 +19,6 @@ test('the header leads there, and a link, the views and the settings keep the wh
   await expect(board.button('Whiteboard')).toHaveAttribute('aria-current', 'page');
   await face(page, (it) => it.command({ put: { key: 'apple', value: 'red', via: 'B' } }));
   await face(page, (it) => it.next());
-  await board.button('apple', board.table).click();
   await board.expectTruePicture('apple', { B: 'current', C: 'current', D: 'current' });
   await showView(page, 'Sequence');
   await expect(page.getByRole('group', { name: /put of apple: 4 messages/ })).toBeVisible();
@@ -66,7 +65,7 @@ test('a lesson and its lecture open a copy, and return to the same screen', asyn
   await board.button('Whiteboard').click();
   await expect(board.card('Ann')).toBeVisible();
   const copy = JSON.parse(await face(page, (it) => it.scenario()));
-  expect(copy.guide).toBeUndefined();
+  expect([copy.guide, copy.until_ms]).toEqual([undefined, 10 * 3_600_000]);
   expect(copy.script.filter(({ at_ms }: { at_ms: number }) => at_ms > now_ms + 1e-3)).toEqual([]);
   expect((await board.state()).nodes.A?.keys).toEqual(nodes.A?.keys);
   await board.act('F', 'Kill F');
@@ -85,4 +84,23 @@ test('a lesson and its lecture open a copy, and return to the same screen', asyn
   await expect(page.locator('.wall')).toBeVisible();
   expect(await face(page, (it) => it.digest())).toBe(before[1]);
   expect(await page.evaluate(storedLayout)).toBeNull();
+});
+
+test('a lesson on the whiteboard hides the table and the open node during a question', async ({
+  page,
+}) => {
+  const board = Whiteboard.on(page);
+  const inside = page.getByRole('region', { name: 'Inside A' });
+  await page.goto('/?lesson=2&step=3&layout=explore');
+  await board.button('Inside A').click();
+  await expect(inside).toBeVisible();
+  await board.button('Next', page.getByRole('region', { name: 'Lesson' })).click();
+  await expect(board.button('Not sure')).toBeVisible();
+  await board.node('A').click();
+  await page.keyboard.press('Escape');
+  await expect(board.table).toBeHidden();
+  await expect(inside).toBeHidden();
+  await board.button('Not sure').click();
+  await expect(board.table).toBeVisible();
+  await expect(inside).toBeVisible();
 });

@@ -36,10 +36,7 @@ const sentences = (...all: (string | false | undefined)[]): string => all.filter
 export function boardSentence(names: Names, statement: BoardStatement): string {
   switch (statement.is) {
     case 'placement':
-      return (
-        `The key ${keyText(names, statement.key)} belongs on ${nodeList(statement.replicas)}. ` +
-        'Put a value, or click a node to kill it.'
-      );
+      return placement(names, statement);
     case 'forwarding':
     case 'coordinating':
     case 'unanswered':
@@ -62,6 +59,15 @@ export function boardSentence(names: Names, statement: BoardStatement): string {
     case 'event':
       return statement.text;
   }
+}
+
+/** With zones, a key's replicas may skip a node. */
+function placement(names: Names, { key, replicas, hasZones }: Of<'placement'>): string {
+  const rule = `, the first ${plural(replicas.length, 'node')} clockwise from its hash`;
+  return (
+    `The key ${keyText(names, key)} belongs on ${nodeList(replicas)}${hasZones ? '' : rule}. ` +
+    'Put a value, type another key, or click a node.'
+  );
 }
 
 function pending(
@@ -110,7 +116,9 @@ function read(names: Names, { request, responders, repaired }: Of<'read'>): stri
   const isEmpty = versions.every(({ deleted }) => deleted);
   const hasSiblings = !isEmpty && versions.length > 1;
   const value = hasSiblings ? `${versions.length} siblings` : quoted(versions[0]?.value);
-  const source = responders.length > 0 ? ` from ${nodeList(responders)}` : '';
+  // Of several responders, some may have had an older version.
+  const heard = responders.length > 1 ? `: ${nodeList(responders)} responded` : '';
+  const source = responders.length === 1 ? ` from ${nodeList(responders)}` : heard;
   const subject = `${subjectOf(request)} of ${keyText(names, request.key)}`;
   return sentences(
     `${subject} returned ${isEmpty ? 'nothing' : value}${source} (${quorumText(request)}).`,
@@ -162,7 +170,7 @@ function recovery(names: Names, statement: Of<'recovery'>): string {
 
 function moveText(names: Names, { key, from, to }: KeyMove): string {
   const name = keyText(names, key);
-  if (from && to) return `${name} moves from ${markNode(from)} to ${markNode(to)}`;
+  if (from && to) return `a replica of ${name} moves from ${markNode(from)} to ${markNode(to)}`;
   return to ? `${name} gains a replica on ${markNode(to)}` : `${name} loses a replica`;
 }
 
@@ -221,7 +229,7 @@ export function replayedSentence(names: Names, shape: Shape, leftOut: readonly C
 export function quorumSentence({ n, r, w }: Record<'n' | 'r' | 'w', number>): string {
   const overlap =
     r + w > n
-      ? `R + W > N, so a read and a write share a replica, unless fallback nodes respond.`
+      ? `R + W > N, so any R of the N replicas overlap any W of them.`
       : `R + W ≤ N, so a read can miss the latest write.`;
-  return `The next requests use R = ${r} and W = ${w}, and the data stays. ${overlap}`;
+  return `The next requests use R = ${r} and W = ${w}. ${overlap}`;
 }

@@ -29,7 +29,7 @@ export interface KeyMove {
 }
 
 export type BoardStatement =
-  | { is: 'placement'; key: string; replicas: string[] }
+  | { is: 'placement'; key: string; replicas: string[]; hasZones: boolean }
   | { is: 'forwarding' | 'unanswered' | 'coordinating'; request: OpView; node: string }
   | {
       is: 'saved';
@@ -76,6 +76,13 @@ export function narrateBoard(engine: Source, keys: readonly string[]): BoardStat
   return snap ? new Narrator(engine, snap, keys).statement() : undefined;
 }
 
+/** Says where the selected key belongs. */
+export function placementOf({ key: view, ring }: Snapshot): BoardStatement | undefined {
+  if (!view) return undefined;
+  const hasZones = ring.nodes.some(({ zone }) => zone);
+  return { is: 'placement', key: view.key, replicas: replicasIn(ring, view), hasZones };
+}
+
 const unique = <T>(all: readonly T[]): T[] => [...new Set(all)];
 
 class Narrator {
@@ -90,18 +97,11 @@ class Narrator {
     const request = ops.find(({ id }) => !isOfWorkload(id));
     const action = actions.at(-1);
     if (!action || (request && request.started_ms > action.from_ms))
-      return request ? this.#request(request) : this.#placement();
+      return request ? this.#request(request) : placementOf(this.snap);
     const isHit = request && action.fault && this.#isInFlight(request, action.from_ms);
     return isHit
       ? this.#request(request, nodeHitBy(action, ring.nodes.length))
       : this.#action(action);
-  }
-
-  #placement(): BoardStatement | undefined {
-    const view = this.snap.key;
-    return view
-      ? { is: 'placement', key: view.key, replicas: replicasIn(this.snap.ring, view) }
-      : undefined;
   }
 
   #isUp = (node: string): boolean => this.snap.state.nodes[node]?.state === 'up';
@@ -210,7 +210,7 @@ class Narrator {
         return { is: kind, node, moves: this.#moves(), hasOtherKeys: this.#hasOtherKeys };
     }
     const [event] = this.#eventsSince('fault', from_ms);
-    return event ? { is: 'event', text: event.text } : this.#placement();
+    return event ? { is: 'event', text: event.text } : placementOf(this.snap);
   }
 
   #down(node: string, { kind, from_ms }: RunAction): BoardStatement {

@@ -165,6 +165,31 @@ test('fewer nodes name the actions that are left out, and later writes keep a co
   expect(JSON.parse(tab.app.run.kept).config.nodes).toEqual(NEW_WHITEBOARD.config?.nodes);
 });
 
+test('more nodes join the larger side of a partition', async () => {
+  const { board, app, wait } = await openBoard();
+  await board.act([{ cut: { from: ['C'], to: [...'ABDEF'] } }]);
+  await wait(1000);
+  await board.reshape({ nodes: 8 });
+  expect(JSON.parse(app.run.kept).script).toMatchObject([
+    { cut: { from: ['C'], to: [...'ABDEFGH'] } },
+  ]);
+});
+
+test('only the read that repairs a replica tells of it', async () => {
+  const { board, send, wait, caption } = await openBoard();
+  await send('Ann', 'put');
+  await board.act([{ crash: { node: 'C', disk: 'lose' } }]);
+  await board.act([{ restart: { node: 'C' } }]);
+  await wait(1);
+  board.setQuorum('r', 3);
+  await send('Ann', 'get', {}, 1000);
+  expect(caption()).toMatch(
+    /“milk”: .* responded \(R = 3\)\. Read repair sends C the newer data\.$/,
+  );
+  await send('Ann', 'get');
+  expect(caption()).toMatch(/responded \(R = 3\)\.$/);
+});
+
 test('Undo returns to just before the last action, and waiting adds nothing to the run', async () => {
   const { app, board, send, wait, caption } = await openBoard();
   await send('Ann', 'put');
@@ -186,7 +211,23 @@ test('a join that moves no key says so, and a removal names those that move', as
   expect(caption()).toBe('G joins the ring. No key moves.');
   await board.act([{ leave: { node: 'E' } }]);
   await wait(10_000);
-  expect(caption()).toBe('E leaves the ring. So zebra moves from E to A.');
+  expect(caption()).toBe('E leaves the ring. So a replica of zebra moves from E to A.');
+});
+
+test('a join selects a key that moves, and a typed key is placed before any request', async () => {
+  const { app, board, send, wait, caption } = await openBoard();
+  await send('Ann', 'put');
+  await send('Ann', 'put', { key: 'zebra' });
+  await board.addNode();
+  await wait(10_000);
+  expect(caption()).toBe('G joins the ring. So a replica of cart:ann moves from C to G.');
+  expect(app.ui.selection.key).toBe('cart:ann');
+  board.previewKey('apple');
+  await wait(0);
+  expect(caption()).toMatch(/^The key apple belongs on B, G and C, the first nodes clockwise from/);
+  await send('Ann', 'get', {}, 10);
+  board.previewKey('pear');
+  expect(app.ui.selection.key).toBe('zebra');
 });
 
 test('a dead node’s heartbeat stands still in the table of another', async () => {

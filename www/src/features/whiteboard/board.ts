@@ -4,7 +4,7 @@ import type { Command } from '../../engine/actions';
 import { lastsAt } from '../../engine/actions';
 import { hasLeft } from '../../engine/members';
 import type { OpView } from '../../engine/types';
-import { type BoardStatement, narrateBoard } from '../../narrator/whiteboard';
+import { type BoardStatement, narrateBoard, placementOf } from '../../narrator/whiteboard';
 import {
   boardSentence,
   quorumSentence,
@@ -40,11 +40,13 @@ const FIRST_VALUES: Record<Client, string> = { Ann: 'milk', Bob: 'jam', '': 'mil
 export class Board {
   readonly #queue = new CommandQueue();
   /** Tells of a change that is no action of the run, until the next action. */
-  #note: { text: string; after: string; choices: Choices } | undefined;
+  #note: { text(): string | undefined; after: string; choices: Choices } | undefined;
 
   readonly #cards = new WeakMap<Draft, KeyForm>();
   /** The newest request that `update` has seen, and the choices of that place. */
   #seen: { id?: string; choices?: Choices } = {};
+  /** Set from Add a node until it is known which keys move. */
+  #awaitsMoves = false;
 
   constructor(readonly engine: BoardEngine) {}
 
@@ -71,6 +73,17 @@ export class Board {
       engine.ui.select({ tab: 'key', key: newest.key, op: newest.id });
     if (needsKey && !engine.ui.selection.key) this.showKey(newest?.key ?? CART);
     engine.watch(this.keys);
+    if (this.#awaitsMoves) this.#showMovedKey();
+  }
+
+  /** The ring's cards are those of the selected key, so that should be one that the caption names. */
+  #showMovedKey(): void {
+    const { statement } = this;
+    if (statement?.is !== 'join' || !statement.moves) return;
+    this.#awaitsMoves = false;
+    const keys = statement.moves.map(({ key }) => key);
+    if (keys[0] !== undefined && !keys.includes(this.engine.ui.selection.key))
+      this.showKey(keys[0]);
   }
 
   // ── what is shown ───────────────────────────────────────────────────────────────────────────
@@ -153,7 +166,7 @@ export class Board {
   get note(): string | undefined {
     const note = this.#note;
     const isLatest = note?.after === this.#latestAction && note.choices === this.#choices;
-    return isLatest ? note.text : undefined;
+    return isLatest ? note.text() : undefined;
   }
 
   /** The caption, with its nodes marked. */
@@ -188,6 +201,17 @@ export class Board {
     this.engine.ui.select({ key, tab: 'key' });
   }
 
+  /** Shows a key that is being typed, and says where it belongs. A request under way keeps the picture. */
+  previewKey(key: string): void {
+    const { run, ui, receipts } = this.engine;
+    if (receipts.some(({ outcome }) => outcome === 'pending')) return;
+    this.showKey(key);
+    this.#tell(() => {
+      const placement = run.snap && ui.selection.key === key && placementOf(run.snap);
+      return placement ? boardSentence(run, placement) : undefined;
+    });
+  }
+
   /** Opens a node beside the ring. -1 closes it. */
   openNode(node: number): void {
     const { ui } = this.engine;
@@ -212,6 +236,7 @@ export class Board {
     await this.#queue.push(async () => {
       const { r, w } = this.quorums;
       engine.ui.notice = '';
+      this.#awaitsMoves = false;
       const client = request.client || undefined;
       id = await engine.send({ ...request, client, quorum: request.kind === 'get' ? r : w });
     });
@@ -231,6 +256,7 @@ export class Board {
       const name = freeName(nodes.map((node) => node.name));
       const zone = nodes.at(-1)?.zone || undefined;
       await this.engine.act([{ join: { name, via, zone } }]);
+      this.#awaitsMoves = true;
     });
   }
 
@@ -251,7 +277,8 @@ export class Board {
     });
   }
 
-  #tell(text: string): void {
+  #tell(sentence: string | (() => string | undefined)): void {
+    const text = typeof sentence === 'string' ? () => sentence : sentence;
     this.#note = { text, after: this.#latestAction, choices: this.#choices };
     this.engine.ui.changed();
   }
@@ -261,6 +288,7 @@ export class Board {
     const { ui } = this.engine;
     const perform = (): Promise<void> => {
       ui.notice = '';
+      this.#awaitsMoves = false;
       return work();
     };
     return this.#queue.push(perform).catch(ui.say);

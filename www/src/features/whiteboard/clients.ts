@@ -24,6 +24,7 @@ export interface CardHost {
   readonly members: string[];
   readonly running: string[];
   showKey(key: string): void;
+  previewKey(key: string): void;
   /** Resolves to the request once it has begun. A lesson may send none. */
   begin(request: Omit<BoardRequest, 'quorum'>): Promise<OpView | undefined>;
 }
@@ -77,6 +78,7 @@ export function cardRing(board: CardHost, client: Client): KeyRing {
     receipts: () => engine.receipts,
     send: async (request) => outcomeOf(engine, await board.begin(request)),
     show: async (key) => board.showKey(key || ui.selection.key),
+    preview: (key) => board.previewKey(key),
     placement: () => undefined,
     facts: () => undefined,
     nodes: () => board.running,

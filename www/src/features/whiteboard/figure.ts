@@ -7,6 +7,7 @@ import { isOneSide, isolatedNodes } from '../../engine/members';
 import { EXCHANGE_MS } from '../../state/detection';
 import type { NodeCondition } from '../../state/faults';
 import { reused } from '../../state/same';
+import type { BoardExchange } from '../../state/whiteboard';
 import { GLYPHS } from '../../ui/glyphs';
 import { stateWord } from '../../ui/names';
 import { drawEdge } from '../../ui/ring/activity';
@@ -54,6 +55,8 @@ function nodeActions(board: Board, node: string): NodeAction[] {
 }
 
 export class BoardFigure extends RingFigure {
+  /** By exchange, as it was when first drawn. A later restart does not deliver it. */
+  #isLost = new Map<BoardExchange['id'], boolean>();
   #arranged: LiveGeometry | undefined;
 
   /** `actions` replaces the menu of a node. */
@@ -137,9 +140,13 @@ export class BoardFigure extends RingFigure {
           (cut.from.includes(from) && cut.to.includes(to)) ||
           (!cut.one_way && cut.to.includes(from) && cut.from.includes(to)),
       );
-    const arrow = ({ from, to, opacity }: (typeof arrows)[number]) =>
+    const known = this.#isLost;
+    this.#isLost = new Map(
+      arrows.map(({ id, from, to }) => [id, known.get(id) ?? isLost(from, to)]),
+    );
+    const arrow = ({ id, from, to, opacity }: (typeof arrows)[number]) =>
       svg`<g class="board-exchange"
-        opacity=${opacity.toFixed(2)}>${drawEdge(g, from, to, isLost(from, to) ? 'blocked' : 'gossiped')}</g>`;
+        opacity=${opacity.toFixed(2)}>${drawEdge(g, from, to, this.#isLost.get(id) ? 'blocked' : 'gossiped')}</g>`;
     return svg`<g aria-hidden="true">${repeat(arrows, ({ id }) => id, arrow)}</g>`;
   }
 

@@ -66,6 +66,8 @@ export interface KeyRing {
   send(request: KeyRequest): Promise<void>;
   /** Selects a key in the picture, or none. */
   show(key: string): Promise<void>;
+  /** Shows where a key belongs while it is typed. */
+  preview?(key: string): void;
   placement(key: string): Placement | undefined;
   /** What is known of the selected key, for its account. */
   facts(): Facts | undefined;

@@ -68,7 +68,7 @@ export function clientField(client: KeyClient, ring: KeyRing): TemplateResult {
 export function contextField(client: KeyClient, ring: KeyRing): TemplateResult {
   const others = client.contextsOf(client.draft.key).slice(0, CONTEXTS_MAX);
   const choices: [ContextChoice, string][] = [
-    [{ is: 'own' }, 'The latest response'],
+    [{ is: 'own' }, 'Last seen'],
     [{ is: 'none' }, 'None: a blind write'],
     ...others.map((one): [ContextChoice, string] => [
       { is: 'other', id: one.id },

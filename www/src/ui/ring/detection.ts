@@ -42,7 +42,7 @@ const brief = (name: string): string => (name.length <= NAME_MAX ? name : '');
 
 function textOf(badge: Badge, namesMax: number): string {
   if (badge.is === 'age') return `${brief(badge.about) && `${badge.about}: `}${badge.seconds} s`;
-  if (badge.suspects.length > namesMax) return `${badge.suspects.length} nodes?`;
+  if (badge.suspects.length > namesMax) return `suspects ${badge.suspects.length}`;
   return [...new Set(badge.suspects.map((name) => `${brief(name)}?`))].join(' ');
 }
 
