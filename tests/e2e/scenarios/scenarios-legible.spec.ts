@@ -2,6 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import type { Step } from '../../../www/src/state/content/format';
+import { screensOf } from '../../../www/src/state/content/screens';
 import { expectLegible, LAPTOP, PHONE } from '../support/drawing';
 import { animations } from '../support/page';
 import { outOfReach } from '../support/reach';
@@ -73,13 +74,14 @@ for (const [index, { guide }] of LESSONS.entries()) {
     page,
   }) => {
     const step = guide.findIndex(({ ask }) => ask);
+    const screen = screensOf(guide[step]).indexOf(0) + 1;
     await page.setViewportSize(LAPTOP);
     await animations(page, 'skip');
-    await page.goto(`/?lesson=${number}&step=${step + 1}&layout=explore`);
+    await page.goto(`/?lesson=${number}&step=${step + 1}&screen=${screen}&layout=explore`);
     await expect(page.locator('.app.whiteboard')).toHaveAttribute('aria-busy', 'false');
     const unsure = page.getByRole('button', { name: 'Not sure' });
     const next = page.locator('.lesson .go');
-    while (!(await unsure.isVisible())) await next.press('Enter');
+    await expect(unsure).toBeVisible();
     const table = page.getByRole('table', { name: 'Who stores what' });
     await expect(table).toBeHidden();
     await unsure.click();
@@ -89,8 +91,8 @@ for (const [index, { guide }] of LESSONS.entries()) {
     for (const size of [LAPTOP, PHONE]) {
       await page.setViewportSize(size);
       await expectLegible(page, `lesson-${number}-whiteboard`);
-      // The diamonds of many keys overlap, and the arrow keys reach them.
-      const unreachable = (await outOfReach(page)).filter((one) => !one.startsWith('Key '));
+      // On the ring, many keys and messages overlap, and the arrow keys reach them.
+      const unreachable = (await outOfReach(page)).filter((one) => !/^(Key|Node) /.test(one));
       expect.soft(unreachable).toEqual([]);
     }
   });

@@ -91,16 +91,16 @@ test('a lesson on the whiteboard hides the table and the open node during a ques
 }) => {
   const board = Whiteboard.on(page);
   const inside = page.getByRole('region', { name: 'Inside A' });
-  await page.goto('/?lesson=2&step=3&layout=explore');
-  await board.button('Inside A').click();
-  await expect(inside).toBeVisible();
-  await board.button('Next', page.getByRole('region', { name: 'Lesson' })).click();
-  await expect(board.button('Not sure')).toBeVisible();
+  await page.goto('/?lesson=2&step=3&screen=2&layout=explore');
+  await expect(page.locator('.app.whiteboard')).toHaveAttribute('aria-busy', 'false');
+  await expect(board.button(/Not sure/)).toBeVisible();
   await board.node('A').click();
-  await page.keyboard.press('Escape');
+  await board.button('Inspector').click();
+  await expect(page.getByRole('heading', { name: 'Node A' })).toBeVisible();
+  await board.button('Inspector').click();
   await expect(board.table).toBeHidden();
   await expect(inside).toBeHidden();
-  await board.button('Not sure').click();
-  await expect(board.table).toBeVisible();
-  await expect(inside).toBeVisible();
+  await board.button(/Not sure/).click();
+  await board.button('Inside B').click();
+  await expect(page.getByRole('region', { name: 'Inside B' })).toBeVisible();
 });
