@@ -104,3 +104,27 @@ test('a lesson on the whiteboard hides the table and the open node during a ques
   await board.button('Inside B').click();
   await expect(page.getByRole('region', { name: 'Inside B' })).toBeVisible();
 });
+
+test('a copy keeps its way back after Start over, and leaves the visitor’s own whiteboard', async ({
+  page,
+}) => {
+  const board = await Whiteboard.open(page);
+  await board.type('Ann', 'Key', 'mine');
+  await board.send('Ann', 'Put', 'write of mine');
+  await board.choose(page, 'N', '1');
+  await expect(board.caption).toContainText('now has N = 1');
+  await page.goto('/?lesson=2&step=3');
+  await expect(page.locator('.app')).toHaveAttribute('aria-busy', 'false');
+  await board.button('Whiteboard').click();
+  await board.type('Ann', 'Key', 'apple');
+  await board.send('Ann', 'Put', 'write of apple');
+  await board.button('Start over').click();
+  await expect(board.caption).toContainText('The key cart:ann belongs on');
+  for (const client of ['Ann', 'Bob'] as const)
+    await expect(board.card(client).getByLabel('Key')).toHaveValue('cart:ann');
+  await expect(board.button('Back to lesson 2')).toBeVisible();
+  await board.button('Whiteboard').click();
+  await expect(board.button('mine', board.table)).toBeVisible();
+  await board.button('Undo').click();
+  await expect(board.caption).toHaveText('You undid the change to N = 1.');
+});

@@ -8,7 +8,6 @@ import { startsClients } from '../engine/actions';
 import type { OpView } from '../engine/types';
 import { checksBox } from '../features/checks/checks';
 import { RING_TOOLS } from '../features/ring/tools';
-import { rowsOf } from '../features/timeline/branches';
 import { Board } from '../features/whiteboard/board';
 import { settingsRow } from '../features/whiteboard/controls';
 import { BoardFigure } from '../features/whiteboard/figure';
@@ -48,7 +47,7 @@ export class SimulatedWhiteboard {
     private readonly isShown: () => boolean,
   ) {
     const { app, host } = parts;
-    this.#board = new Board(new SimulatedBoard(app));
+    this.#board = new Board(new SimulatedBoard(app), () => parts.router.isBusy);
     this.#screen = new BoardScreen(this.#board);
     adopt(host.shadowRoot, styles + switchStyles + ownStyles);
     app.ui.on('change', this.#changed);
@@ -111,8 +110,10 @@ export class SimulatedWhiteboard {
   requestForm(): TemplateResult {
     const { step, isLesson } = this.parts.app.guide;
     const card = this.#board.card('');
-    if (step !== this.#step && isLesson && step?.do) card.edit({ key: step.look?.key ?? CART });
-    this.#step = step;
+    if (step !== this.#step && !this.parts.router.isBusy) {
+      if (isLesson && step?.do) card.edit({ key: step.look?.key ?? CART });
+      this.#step = step;
+    }
     return html`<div class="board-lone-card">${card.template()}</div>`;
   }
 
@@ -166,7 +167,7 @@ export class SimulatedWhiteboard {
 
   /** It unfolds for a run that has branches, because they are the way back. */
   #timeline(widgets: Widgets): unknown {
-    return widgets.timeline({ isBrief: rowsOf(this.parts.app) === 0 });
+    return widgets.timeline({ isBrief: this.parts.app.past.branches.futures.length === 0 });
   }
 
   /** The script's events keep their captions, and an action of the visitor's gets the whiteboard's. */

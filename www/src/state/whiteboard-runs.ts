@@ -5,7 +5,7 @@ import { UNTIL_MS_MAX } from '../../shared/generated/limits';
 import { ROUNDING_MS } from '../engine/actions';
 import type { App } from './app';
 import type { ScenarioJson } from './content/scenarios';
-import { WHITEBOARD } from './content/subject';
+import { type Subject, WHITEBOARD } from './content/subject';
 import type { Destination } from './place';
 
 type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'playback'>;
@@ -36,13 +36,14 @@ export async function restoreWhiteboard(
   { actions }: Pick<App, 'actions'>,
   scenario: ScenarioJson,
   at_ms: number,
+  subject: Subject = WHITEBOARD,
 ): Promise<void> {
   const saved = { name: scenario.title ?? '', scenario: JSON.stringify(scenario), given: 0, at_ms };
-  await actions.restore({ ...saved, subject: WHITEBOARD });
+  await actions.restore({ ...saved, subject });
 }
 
-export async function startWhiteboard(app: Deps): Promise<void> {
-  await app.actions.load(NEW_WHITEBOARD, WHITEBOARD);
+export async function startWhiteboard(app: Deps, subject = WHITEBOARD): Promise<void> {
+  await app.actions.load(NEW_WHITEBOARD, subject);
   app.playback.play();
 }
 
@@ -52,13 +53,14 @@ function continueOn(app: Deps, ring: ScenarioJson, origin?: Origin): Promise<voi
   const scenario = { ...ring, script: actionsSoFar(run) };
   const { now } = run.frame;
   const { key } = ui.selection;
+  const subject: Subject = origin ? { kind: 'whiteboard', id: 'copy' } : WHITEBOARD;
   const load = async (): Promise<void> => {
-    await restoreWhiteboard(app, scenario, now);
+    await restoreWhiteboard(app, scenario, now, subject);
     ui.asked = { origin };
     if (key) ui.select({ tab: 'key', key });
     playback.play();
   };
-  return ui.go({ subject: WHITEBOARD, layout: 'explore', view: '', load });
+  return ui.go({ subject, layout: 'explore', view: '', load });
 }
 
 /** Replays the first minute's actions on a new whiteboard. */

@@ -50,7 +50,7 @@ export function slideOf(app: Deps): Slide {
 }
 
 function showsWhatIf({ run, ui: { demonstration }, guide }: Deps): boolean {
-  if (guide.detour || run.isFork) return true;
+  if (guide.detour || run.isFork || run.subject.kind === 'whiteboard') return true;
   return demonstration?.asked !== undefined && demonstration.isOnDetour;
 }
 

@@ -38,6 +38,8 @@ test('with plain vector clocks, the page says that a write was lost', async () =
   await restoreWhiteboard(tab.app, { ...NEW_WHITEBOARD, config }, 0);
   await writeConcurrently(tab);
   expect(tab.caption()).toContain('the acknowledged write of “milk” is lost');
+  const results = [tab.board.card('Ann').result?.is, tab.board.card('Bob').result?.is];
+  expect(results).toEqual(['lost', 'saved']);
 });
 
 test('siblings that are no plain lists get no merge', async () => {
@@ -106,6 +108,8 @@ test('on a ring with numbers, a position takes the place of a key', async () => 
   const sendAt = () => tab.board.card('Ann').client.sendAt('put', '2000', 'tea', {});
   await expect(sendAt()).rejects.toThrow('no numbered positions');
   await restoreWhiteboard(tab.app, numbered, 0);
+  const beyond = tab.board.card('Ann').client.sendAt('put', '4096', 'tea', {});
+  await expect(beyond).rejects.toThrow('This ring has the positions 0 to 4095');
   const key = await sendAt();
   await tab.wait(3000);
   expect(tab.app.run.keyName(key)).toBe('key at 2000');
@@ -163,6 +167,24 @@ test('fewer nodes name the actions that are left out, and later writes keep a co
   expect(tab.engine.viewOf('cart:ann')?.alive).toMatchObject([{ value: 'tea' }]);
   await tab.board.reshape({ nodes: 6 });
   expect(JSON.parse(tab.app.run.kept).config.nodes).toEqual(NEW_WHITEBOARD.config?.nodes);
+});
+
+test('a failed get leaves the merge, and a note gives way to a request’s outcome', async () => {
+  const tab = await openBoard();
+  const { board, send, wait, caption } = tab;
+  await writeConcurrently(tab);
+  await send('Ann', 'get');
+  await board.act(kill('F'));
+  await send('Ann', 'get', { via: 'F' });
+  expect(board.card('Ann')).toMatchObject({
+    result: { is: 'failed' },
+    union: { value: 'milk, jam' },
+  });
+  await send('Bob', 'get', {}, 10);
+  board.setQuorum('w', 3);
+  expect(caption()).toContain('W = 3');
+  await wait(3000);
+  expect(caption()).toMatch(/^Bob’s read of cart:ann returned 2 siblings/);
 });
 
 test('more nodes join the larger side of a partition', async () => {

@@ -48,7 +48,11 @@ export class Board {
   /** Set from Add a node until it is known which keys move. */
   #awaitsMoves = false;
 
-  constructor(readonly engine: BoardEngine) {}
+  /** `isOpening` tells whether the engine's run is about to be replaced by that of another place. */
+  constructor(
+    readonly engine: BoardEngine,
+    private readonly isOpening: () => boolean = () => false,
+  ) {}
 
   get #choices(): Choices {
     const { asked } = this.engine.ui;
@@ -137,8 +141,8 @@ export class Board {
   /** A card begins with the selected key, and then keeps its own. */
   card(client: Client): KeyForm {
     const { drafts } = this.#choices;
-    drafts[client] ??= this.#firstDraft(client);
-    const draft = drafts[client];
+    if (!this.isOpening()) drafts[client] ??= this.#firstDraft(client);
+    const draft = drafts[client] ?? { key: CART, value: FIRST_VALUES[client], via: '' };
     const title = client || 'Client';
     const card =
       this.#cards.get(draft) ??
@@ -192,7 +196,7 @@ export class Board {
 
   get #latestAction(): string {
     const { receipts, run } = this.engine;
-    return `${receipts.length} ${receipts[0]?.id} ${run.actions.length}`;
+    return `${receipts.length} ${receipts[0]?.id} ${receipts[0]?.outcome} ${run.actions.length}`;
   }
 
   // ── what the controls do ────────────────────────────────────────────────────────────────────

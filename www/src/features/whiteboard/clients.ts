@@ -9,7 +9,7 @@ import type { BoardEngine, BoardRequest } from '../../state/whiteboard';
 import type { KeyRequest, KeyRing, NodeChoice } from '../../ui/key-form/key-client';
 import { markIcon } from '../../ui/marks';
 import { nodeTag } from '../../ui/node-tag';
-import { lostWrite } from '../../ui/ring/losses';
+import { isLostWrite } from '../../ui/ring/losses';
 import { hasNumbers } from '../../ui/ring/numbers';
 import { clockLabel } from './names';
 
@@ -94,7 +94,7 @@ export function cardRing(board: CardHost, client: Client): KeyRing {
     clockOf: clockLabel(run),
     isLost(write) {
       const view = engine.viewOf(write.key);
-      return view !== undefined && lostWrite(run, view) === write;
+      return view !== undefined && isLostWrite(run, view, write);
     },
     changed: () => ui.changed(),
   };

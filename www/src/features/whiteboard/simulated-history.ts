@@ -18,16 +18,21 @@ interface Reshaping {
   after: string;
 }
 
-const RESHAPINGS_MAX = 20;
+const RESHAPINGS_MAX = 8;
 /** The most contexts that a replay replaces. Each needs another run. */
 const CORRECTIONS_MAX = 20;
 /** The engine stamps a command this long after the present. */
 const NANOSECOND_MS = ROUNDING_MS / 10;
 
 export class SimulatedHistory implements BoardHistory {
-  #reshapings: Reshaping[] = [];
-
   constructor(private readonly app: Deps) {}
+
+  /** They are stored with the place, so that they survive a reload. */
+  get #reshapings(): Reshaping[] {
+    const { asked } = this.app.ui;
+    asked.reshapings ??= [];
+    return asked.reshapings as Reshaping[];
+  }
 
   get canUndo(): boolean {
     const { snap } = this.app.run;
@@ -73,7 +78,7 @@ export class SimulatedHistory implements BoardHistory {
     const { scenario, at_ms, leftOut } = reshaped(before, run.settings, shape);
     await this.#restore(await this.#withUsableContexts(scenario, at_ms), at_ms);
     const reshaping = { shape, before, after: run.kept };
-    this.#reshapings = [...this.#reshapings, reshaping].slice(-RESHAPINGS_MAX);
+    this.app.ui.asked.reshapings = [...this.#reshapings, reshaping].slice(-RESHAPINGS_MAX);
     return leftOut;
   }
 
@@ -95,7 +100,7 @@ export class SimulatedHistory implements BoardHistory {
     const { ui, run } = this.app;
     const { key, node, tab } = ui.selection;
     const name = run.nodeName(node);
-    await restoreWhiteboard(this.app, scenario, at_ms);
+    await restoreWhiteboard(this.app, scenario, at_ms, run.subject);
     ui.select({ key, tab, node: run.nodeIndex(name) });
   }
 }

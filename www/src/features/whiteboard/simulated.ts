@@ -5,10 +5,9 @@ import { replicasIn } from '../../engine/members';
 import type { Question, Snapshot } from '../../engine/protocol';
 import type { GossipTrace, KeyView, OpKind, Ring } from '../../engine/types';
 import type { App } from '../../state/app';
-import { WHITEBOARD } from '../../state/content/subject';
 import { EXCHANGE_MS } from '../../state/detection';
 import { ALL_FAULTS } from '../../state/faults';
-import { isWhiteboard } from '../../state/layout';
+import { isLearn, isWhiteboard } from '../../state/layout';
 import { isOfWorkload } from '../../state/request-names';
 import { typedPosition } from '../../state/typed-position';
 import type {
@@ -18,13 +17,13 @@ import type {
   KnownHeartbeat,
   Receipt,
 } from '../../state/whiteboard';
-import { actionsSoFar } from '../../state/whiteboard-runs';
+import { actionsSoFar, originOf } from '../../state/whiteboard-runs';
 import { SMALL_RING } from '../../ui/tint';
 import { Lookup } from './lookup';
 import { SimulatedClock } from './simulated-clock';
 import { SimulatedHistory } from './simulated-history';
 
-type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past'>;
+type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past' | 'guide'>;
 
 /** While time passes, the table of heartbeats is read once in this time. */
 const HEARTBEATS_MS = 1000;
@@ -57,7 +56,13 @@ export class SimulatedBoard implements BoardEngine {
   }
 
   get startOver(): (() => Promise<void>) | undefined {
-    const start = () => this.ui.go({ subject: WHITEBOARD, isFresh: true });
+    const { run, ui } = this.app;
+    const start = async (): Promise<void> => {
+      const origin = originOf(this.app);
+      await ui.go({ subject: run.subject, isFresh: true });
+      ui.asked.origin = origin;
+      ui.changed();
+    };
     return isWhiteboard(this.app) ? start : undefined;
   }
 
@@ -166,12 +171,21 @@ export class SimulatedBoard implements BoardEngine {
     return this.#formerReplicas.get(JSON.stringify([this.run.epoch, from_ms, keys]), read);
   }
 
-  positionOf(text: string): Promise<number> {
-    return typedPosition(this.app, text);
+  async positionOf(text: string): Promise<number> {
+    const position = await typedPosition(this.app, text);
+    const { low = position, high = position } = this.run.snap?.ring.hash_space ?? {};
+    if (position < low || position > high)
+      throw new Error(`This ring has the positions ${low} to ${high}. Type one of them.`);
+    return position;
   }
 
-  send({ kind, quorum, ...request }: BoardRequest): Promise<string> {
-    return this.#command([{ [kind]: { ...request, [kind === 'get' ? 'r' : 'w']: quorum } }]);
+  async send({ kind, quorum, ...request }: BoardRequest): Promise<string> {
+    const { app } = this;
+    const command = { [kind]: { ...request, [kind === 'get' ? 'r' : 'w']: quorum } };
+    const id = await this.#command([command]);
+    // Outside a guide, Learn would leave the request waiting for Play.
+    if (id && !isWhiteboard(app) && isLearn(app) && !app.guide.isOpen) app.playback.play();
+    return id;
   }
 
   async act(commands: readonly Command[]): Promise<void> {

@@ -27,7 +27,7 @@ export async function openBoard() {
   const begin = board.begin.bind(board);
   board.begin = (request) => {
     const begun = begin(request);
-    background.push(begun);
+    background.push(begun.catch(() => {}));
     return begun;
   };
 

@@ -117,7 +117,7 @@ export function paramsOf(
   return {
     ...(kind === 'shop' && { explore: '' }),
     ...((kind === 'demonstration' || kind === 'whiteboard') && { [kind]: '' }),
-    ...(id && kind !== 'figure' && { [kind]: id }),
+    ...(id && kind !== 'figure' && kind !== 'whiteboard' && { [kind]: id }),
     ...(id && step > 0 && { step: String(step + 1) }),
     ...(!isImplied && { view: shown }),
     ...(draft !== null && { editor: '' }),

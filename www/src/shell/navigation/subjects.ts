@@ -37,7 +37,7 @@ export async function startOf(app: App, subject: Subject, step = 0): Promise<Sta
       return { subject, layout: 'explore', load: () => openShop(app) };
     case 'whiteboard': {
       const { startWhiteboard } = await import('../../state/whiteboard-runs');
-      return { subject, layout: 'explore', load: () => startWhiteboard(app) };
+      return { subject, layout: 'explore', load: () => startWhiteboard(app, subject) };
     }
     case 'demonstration': {
       const { openQuestion, questionAt } = await import('../../features/shop/scenes');

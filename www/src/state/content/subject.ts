@@ -3,7 +3,8 @@
 /** What the stage shows. `own` is any run that is not built in, and `puzzles` is their list. */
 export type Subject =
   | { kind: 'first-minute' | 'six-nodes' | 'shop' | 'demonstration' | 'puzzles'; id?: undefined }
-  | { kind: 'whiteboard'; id?: undefined }
+  // A lesson's copy is a place of its own, so that it does not replace the visitor's whiteboard.
+  | { kind: 'whiteboard'; id?: 'copy' }
   // `lesson` is set for a link to another version of that lesson, from which the course continues.
   | { kind: 'own'; id?: undefined; lesson?: string }
   | { kind: 'lesson' | 'puzzle' | 'scenario' | 'figure'; id: string };

@@ -6,13 +6,19 @@ import type { RunView } from '../../state/run-store';
 import { hasMade } from '../../state/versions';
 
 /** Returns that write, if the simulator lists it as destroyed or discarded. */
-export function lostWrite({ snap }: RunView, { key, alive }: KeyView): OpView | undefined {
-  const latest = snap?.ops.find((op) => op.key === key && op.kind !== 'get' && op.outcome === 'ok');
-  if (latest?.kind !== 'put' || !snap?.health || snap.live) return undefined;
-  const isOwn = (one: { id: string }): boolean => hasMade(latest, one);
+export function lostWrite(run: RunView, view: KeyView): OpView | undefined {
+  const ops = run.snap?.ops ?? [];
+  const latest = ops.find((op) => op.key === view.key && op.kind !== 'get' && op.outcome === 'ok');
+  return latest && isLostWrite(run, view, latest) ? latest : undefined;
+}
+
+/** Whether a put is lost, with a disk or to the versioning. */
+export function isLostWrite({ snap }: RunView, { alive }: KeyView, write: OpView): boolean {
+  if (write.kind !== 'put' || !snap?.health || snap.live) return false;
+  const isOwn = (one: { id: string }): boolean => hasMade(write, one);
   const isListed = [...snap.health.lost, ...snap.health.discarded].some(isOwn);
   // The version of a second coordinator may have survived.
-  return isListed && !alive.some(isOwn) ? latest : undefined;
+  return isListed && !alive.some(isOwn);
 }
 
 /** Whether a node has lost its disk since a write began. */
