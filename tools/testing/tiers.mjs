@@ -260,7 +260,7 @@ export const TIERS = {
     e2e: [
       'tests/e2e/',
       spec('accessibility/keyboard', 'Tab reaches'),
-      spec('explore/story', 'whichever node is dead'),
+      spec('explore/story', 'in place of a dead one'),
     ],
     access: ['tests/access/'],
     firefox: [
