@@ -182,7 +182,7 @@ test('a stored ring with letter tokens opens with its positions and its data', a
   const stored = `{"link":"${link}","isFounded":true,"obsolete":[],"nodes":3,"zones":[],"hasLetterTokens":true}`;
   await page.evaluate((text) => localStorage.setItem('dynamo.live', text), stored);
   const live = await Live.open(page);
-  const board = new Whiteboard(page);
+  const board = Whiteboard.on(page);
   await expect(live.nodes).toHaveCount(3);
   const places = await Promise.all((await live.nodes.all()).map((it) => board.placeOf(it)));
   expect(places.map(({ degrees }) => degrees)).toEqual(DEGREES.slice(0, 3));

@@ -67,6 +67,7 @@ export class Fake implements RingNode {
 }
 
 export const version = (value: string, more: Partial<Version> = {}): Version => ({
+  id: '1',
   value: bytes(value),
   metadata: {},
   deleted: false,
