@@ -289,6 +289,33 @@ test('a paused request waits while the visitor selects another row and a node', 
     expect(ring.ui.notice).toBe('');
   }));
 
+test('a read names as many responders as its R, although all three replicas respond', () =>
+  withBoard({}, async (one, board) => {
+    await press(one, 'Ann', 'put');
+    for (const r of [1, 2, 3]) {
+      await until(one, () => isAtRest(one));
+      await one.run(`R = ${r}`, () => board.setQuorum('r', r));
+      const { id } = await press(one, 'Bob', 'get');
+      await until(one, () => isAtRest(one));
+      await one.world.scheduler.pass(3_000);
+      const { answers, started_ms, latency_ms } = board.engine.receipts.find((it) => it.id === id);
+      expect(answers).toHaveLength(3);
+      expect(answers.filter(({ at_ms }) => at_ms <= started_ms + latency_ms)).toHaveLength(r);
+      expect(board.statement.responders).toHaveLength(r);
+    }
+  }));
+
+test('a card reads nothing from fallback nodes while all replicas are down, as in the simulator', () =>
+  withBoard({}, async (one, board) => {
+    await press(one, 'Ann', 'put');
+    await until(one, () => isAtRest(one));
+    await one.run('kill', () => board.act([...'ABC'].map((node) => ({ crash: { node } }))));
+    await one.world.scheduler.pass(20_000);
+    const read = await press(one, 'Bob', 'get', { via: 'D' });
+    await until(one, () => read.outcome !== 'pending');
+    expect([read.outcome, read.versions]).toEqual(['ok', []]);
+  }));
+
 test('a client keeps its context through any number of later requests', () =>
   withBoard({ hosts: 'durable-object' }, async (one, board) => {
     await press(one, 'Ann', 'put');

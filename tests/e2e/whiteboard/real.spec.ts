@@ -44,6 +44,17 @@ test('each engine keeps its own keys, and a reload says that the contexts are go
   await board.expectTruePicture('apple', { B: 'current', C: 'current', D: 'current' });
 });
 
+test('a change of W is explained during the guided steps, which then go on', async ({ page }) => {
+  const board = await Whiteboard.open(page, WORKERS);
+  const { main } = new Live(page);
+  await main.click();
+  await expect(main).toHaveText('Kill C', SLOW);
+  await board.press('W = 3');
+  await expect(board.caption).toContainText('R + W');
+  await main.click();
+  await expect(board.caption).toContainText('C is down', SLOW);
+});
+
 test('a card’s request waits in a pause, and a kill hits it in mid-air', async ({ page }) => {
   const board = await Whiteboard.open(page, WORKERS);
   const { pace } = new Live(page);

@@ -19,3 +19,14 @@ test('a stored shop opens with its size and its closed window, apart from the si
   expect(ownRingOf(link)).toBe(SHOP_RING);
   expect(shop.zones.map((zone) => new WindowMarks(link.ring).get(zone))).toEqual([null, CLOSED]);
 });
+
+test.each([
+  [3, [], true],
+  [12, [], true],
+  [13, [], false],
+  [6, ['West', 'East'], false],
+])('a new ring of %i nodes in the zones %j has letter tokens: %s', (nodes, zones, expected) => {
+  vi.stubGlobal('localStorage', { getItem: () => null, setItem() {} });
+  expect(CART_RING.replace({ nodes, zones }).hasLetterTokens).toBe(expected);
+  expect(SHOP_RING.replace({ nodes, zones }).hasLetterTokens).toBe(false);
+});
