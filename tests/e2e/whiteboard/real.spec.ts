@@ -52,7 +52,7 @@ test('a change of W is explained during the guided steps, which then go on', asy
   await board.press('W = 3');
   await expect(board.caption).toContainText('R + W');
   await main.click();
-  await expect(board.caption).toContainText('C is down', SLOW);
+  await expect(board.caption).toContainText('Can Ann still add to her cart?', SLOW);
 });
 
 test('a card’s request waits in a pause, and a kill hits it in mid-air', async ({ page }) => {
@@ -97,7 +97,9 @@ test('a sceptic sees a journal grow, adds a node in another tab, and closes that
   board.takeClicks();
   const opened = context.waitForEvent('page');
   await board.click(page.getByText('Hosts and tools'));
-  await board.click(page.getByRole('link', { name: 'Add a node in another tab' }));
+  const invitation = page.getByRole('link', { name: 'Add a node in another tab' });
+  await expect(invitation).toBeInViewport({ ratio: 1 });
+  await board.click(invitation);
   expect(board.takeClicks()).toBe(2);
   const other = Whiteboard.on(await opened);
   await expect(other.caption).toContainText('This tab runs G. Close it', SLOW);
@@ -112,6 +114,8 @@ test('a sceptic sees a journal grow, adds a node in another tab, and closes that
   await other.page.close();
   await expect(board.caption).toContainText('G does not report', SLOW);
   await expect(page.getByRole('img', { name: /^\w suspects G$/ })).toHaveCount(6, SLOW);
+  await expect(board.caption).toContainText('Every running node suspects it');
+  await expect(board.button('Resume G')).toHaveCount(0);
   await board.button('Restart G').click();
   await expect.poll(() => board.row('cart:ann'), SLOW).toMatchObject({ G: 'current' });
   await expect(board.node('G')).toHaveAccessibleName(/, up,.*worker$/, SLOW);

@@ -299,6 +299,7 @@ async function liveNarration(steps: string, { ring, live, op, news, ...changes }
 }
 
 const SILENT = { state: 'unknown' };
+const CLOSED = { ...SILENT, isAbandoned: true };
 const SERVER = { server: 'ws://a' };
 const REFUSAL = { refusal: { address: 'ws://a', reason: 'no' } };
 const JOINING = { membership: 'joining' };
@@ -334,6 +335,8 @@ test.each<[string, Changes, object]>([
   ['button kill:ABCD', { E: SILENT, ring: { w: 3 } }, { is: 'unknown', nodes: ['E'] }],
   ['button cut:AB', { C: SILENT }, { is: 'partition' }],
   ['button', { EF: { isAbandoned: true } }, { is: 'unknown', nodes: ['E', 'F'] }],
+  ['button', { F: CLOSED, ABCDE: { suspects: ['F'] } }, { is: 'unknown', areSuspected: true }],
+  ['button', { F: CLOSED, ABCD: { suspects: ['F'] } }, { is: 'unknown', areSuspected: false }],
   ['button', { ownNode: { name: 'G' } }, { is: 'own-node', state: 'joining' }],
   ['button', { ownNode: { name: 'G', isLeaving: true } }, { is: 'own-node', state: 'leaving' }],
   ['button', { ownNode: { name: 'F' } }, STORED],

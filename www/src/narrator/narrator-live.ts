@@ -136,13 +136,20 @@ function connectionOf(facts: LiveFacts, hasRing: boolean): Statement | undefined
   return ownNode ? { is: 'own-node', node: ownNode.name, state: 'waiting' } : { is: 'searching' };
 }
 
+function unknownOf(facts: LiveFacts, nodes: string[]): Statement {
+  const running = facts.nodes.filter(({ state }) => state === 'up');
+  const suspectsAll = ({ suspects }: LiveNode): boolean =>
+    nodes.every((node) => suspects?.includes(node));
+  return { is: 'unknown', nodes, areSuspected: running.length > 0 && running.every(suspectsAll) };
+}
+
 /** Says why the ring cannot serve, or why this tab's node is not in it. */
 function membersOf(facts: LiveFacts, { ring }: Snapshot): Narration | undefined {
   const { nodes, ownNode } = facts;
   const abandoned = namesOf(nodes.filter(({ isAbandoned }) => isAbandoned));
   if (abandoned.length > 0) {
     return {
-      statement: { is: 'unknown', nodes: abandoned },
+      statement: unknownOf(facts, abandoned),
       action: { do: 'adopt', nodes: abandoned },
     };
   }
@@ -210,7 +217,7 @@ function restOf(facts: LiveFacts, cart: Cart): Narration {
   const silent = namesOf(facts.nodes.filter(isSilent));
   const { suspended } = facts;
   const unknown: Statement =
-    suspended.length > 0 ? { is: 'suspended', nodes: suspended } : { is: 'unknown', nodes: silent };
+    suspended.length > 0 ? { is: 'suspended', nodes: suspended } : unknownOf(facts, silent);
   const isPartitioned = Boolean(cart.snap.ring.cuts?.length);
   const usual = silent.length > 0 && !isPartitioned ? unknown : statement;
   // A node that is leaving is not drawn, but may have the only copy or complete a quorum.

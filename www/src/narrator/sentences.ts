@@ -161,8 +161,9 @@ const SENTENCES: Sentences = {
   suspended: ({ nodes }) =>
     `${withVerb(nodes, 'runs', 'run')} in another tab, which does not respond. ` +
     'The browser may have suspended it. Switch to that tab, or close it.',
-  unknown: ({ nodes }) =>
-    `${withVerb(nodes, 'does not report, so its', 'do not report, so their')} state is unknown.`,
+  unknown: ({ nodes, areSuspected }) =>
+    `${withVerb(nodes, 'does not report, so its', 'do not report, so their')} state is unknown.` +
+    (areSuspected ? ` Every running node suspects ${nodes.length > 1 ? 'them' : 'it'}.` : ''),
   'own-node': ({ node, state }) =>
     ({
       waiting: `This tab is node ${markNode(node)}. It is waiting for a member to add it.`,

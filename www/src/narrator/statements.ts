@@ -111,7 +111,7 @@ export type RingStatement =
   | { is: 'disconnected'; address: string }
   | { is: 'refused'; address: string; reason: string }
   | { is: 'suspended'; nodes: string[] }
-  | { is: 'unknown'; nodes: string[] }
+  | { is: 'unknown'; nodes: string[]; areSuspected: boolean }
   | { is: 'own-node'; node: string; state: 'waiting' | 'joining' | 'leaving' }
   /** Every running node has lost its disk. */
   | { is: 'no-ring' }

@@ -92,7 +92,7 @@ export class LiveHeader {
       const cause = isNode
         ? `This tab is node ${ownName} of a shared ring`
         : 'Another tab uses this ring';
-      return `${cause}, so requests are recordings.`;
+      return `${cause}, so you see each request as a recording.`;
     }
     const subject = isNode ? `This tab is node ${ownName} of a live ring.` : '';
     return screen === 'class' ? `${subject || 'Real nodes.'} Messages are shown slowly.` : subject;

@@ -21,6 +21,12 @@ import { healthOf, shoppersButton } from './shop-widgets';
 
 const LOCAL_HOST = /^wss?:\/\/(localhost|127\.|10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|\[::1\])/;
 
+/** The table and an open node can fill the column above the fold. */
+function scrollToOpened({ currentTarget }: Event): void {
+  const fold = currentTarget as HTMLDetailsElement;
+  if (fold.open) fold.querySelector('.live-tools > *')?.scrollIntoView({ block: 'center' });
+}
+
 export class Panel {
   /** The nodes chosen for one side of a network partition, while that form is open. */
   #side: Set<string> | null = null;
@@ -50,7 +56,8 @@ export class Panel {
       ${this.#health()}</div>`;
     return ring.ui.isPhone
       ? content
-      : html`${this.#dotsLink()}<details class="hosts-fold"><summary class="quiet">Hosts and tools<i class="caret"></i></summary>
+      : html`${this.#dotsLink()}<details class="hosts-fold" @toggle=${scrollToOpened}
+          ><summary class="quiet">Hosts and tools<i class="caret"></i></summary>
           ${content}</details>`;
   }
 

@@ -3,7 +3,7 @@
 import type { Command } from '../../engine/actions';
 import { lastsAt } from '../../engine/actions';
 import { hasLeft } from '../../engine/members';
-import type { OpView } from '../../engine/types';
+import type { OpView, RunAction } from '../../engine/types';
 import { type BoardStatement, narrateBoard, placementOf } from '../../narrator/whiteboard';
 import {
   boardSentence,
@@ -184,7 +184,12 @@ export class Board {
   /** What ends the lasting faults with one click. */
   get remedy(): Remedy | undefined {
     const { faults = [], now = 0 } = this.engine.run.snap ?? {};
-    const lasting = faults.filter((one) => lastsAt(one, now) && one.removed_ms === undefined);
+    // A real node that does not respond counts as paused, which the page cannot undo.
+    const canEnd = (one: RunAction): boolean =>
+      this.engine.faults.some((it) => it === faultOf(one));
+    const lasting = faults.filter(
+      (one) => lastsAt(one, now) && one.removed_ms === undefined && canEnd(one),
+    );
     const controls = new Set(lasting.map((one) => faultOf(one)?.undo));
     const [control] = controls;
     if (!control) return undefined;

@@ -131,7 +131,9 @@ export class BoardFigure extends RingFigure {
     const arrows = exchanges.flatMap(({ id, from, to, age_ms }) => {
       const ends = { from: run.nodeIndex(from), to: run.nodeIndex(to) };
       const opacity = GOSSIP_OPACITY * Math.max(0.2, 1 - age_ms / EXCHANGE_MS);
-      return ends.from < 0 || ends.to < 0 ? [] : { id, ...ends, opacity };
+      if (ends.from < 0 || ends.to < 0) return [];
+      // Nothing tells whether an exchange has reached a node that does not report.
+      return stateWord(run.frame.nodeState(ends.to)) === 'unknown' ? [] : { id, ...ends, opacity };
     });
     const isLost = (from: number, to: number): boolean =>
       stateWord(run.frame.nodeState(to)) === 'crashed' ||
