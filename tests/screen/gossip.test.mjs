@@ -34,7 +34,7 @@ const ringOf = (seed) => ({
 
 beforeAll(loadModule);
 
-/** Decodes a packet by `docs/contributing/wire.md`, as far as its heartbeats. */
+/** Decodes a packet by `src/wire/README.md`, as far as its heartbeats. */
 function* framesIn(packet) {
   let bytes = Buffer.from(packet);
   while (bytes.toString('latin1', 0, 4) === 'DYNF') {

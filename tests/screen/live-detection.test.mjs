@@ -20,7 +20,7 @@ const KINDS = { 3: 'store', 9: 'handoff', 11: 'digest' };
 const LAG_MS = 2_000;
 const STEP_MS = 100;
 
-/** Decodes the headers of a packet by `docs/contributing/wire.md`. */
+/** Decodes the headers of a packet by `src/wire/README.md`. */
 function* framesIn(packet) {
   let bytes = Buffer.from(packet);
   while (bytes.toString('latin1', 0, 4) === 'DYNF') {

@@ -10,7 +10,13 @@ import { SELECTIONS } from '../../tools/testing/plan.mjs';
 import { SUITES } from '../../tools/testing/suites.mjs';
 
 const read = (path) => readFileSync(inRoot(path), 'utf8').replaceAll('\r\n', '\n');
-const PAGES = ['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', ...filesUnder('docs', '.md')];
+const PAGES = [
+  'README.md',
+  'CONTRIBUTING.md',
+  'CHANGELOG.md',
+  'tests/README.md',
+  ...['docs', 'src', 'www/src'].flatMap((folder) => filesUnder(folder, '.md')),
+];
 const BLOCKS = /^```.*?^```/gms;
 
 /** Returns the product's source in these folders, without comments. */

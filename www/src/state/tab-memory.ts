@@ -2,7 +2,7 @@
  * What this document remembers for the life of its tab, and whether it should resume from it.
  *
  * All frames of one origin share the tab's `sessionStorage`, so each frame stores its entries in a
- * record of its own (`docs/contributing/browser-storage.md`).
+ * record of its own (`www/src/state/README.md`).
  */
 
 export type Store = Pick<Storage, 'getItem' | 'setItem'>;

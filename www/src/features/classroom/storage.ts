@@ -1,4 +1,4 @@
-/** What a tab and its browser store about a class. See docs/contributing/browser-storage.md. */
+/** What a tab and its browser store about a class. See www/src/state/README.md. */
 
 import { CLASS_MS_MAX } from '../../../shared/room-texts';
 

@@ -1,4 +1,8 @@
-/** Reads the question of the demonstration that a class has stored. */
+/**
+ * Reads the question of the demonstration that a class has stored. The class continues at that
+ * question, or at the next if it was over or no longer exists. An open vote keeps its counts, and
+ * is held again.
+ */
 
 import { type AskedQuestion, PATH, type QuestionId } from '../../state/teaching';
 

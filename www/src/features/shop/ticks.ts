@@ -1,6 +1,6 @@
 /**
  * Keeps the results of the things to try for the life of the tab
- * (`docs/contributing/browser-storage.md`).
+ * (`www/src/state/README.md`).
  */
 
 import { tabMemory } from '../../state/tab-memory';

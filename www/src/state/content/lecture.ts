@@ -1,4 +1,10 @@
-/** The lecture of 45 minutes, as a selection of the lessons' screens. */
+/**
+ * The lecture of 45 minutes, as a selection of the lessons' screens.
+ *
+ * Earlier releases selected other steps. A lecture that was left at a step that it now skips opens
+ * there and goes on, and one that was left at an exam question goes on to its next part. A stored
+ * place without `screen` means the step's own.
+ */
 
 import type { Step } from './format';
 import { screensOf } from './screens';

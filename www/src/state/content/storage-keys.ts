@@ -1,6 +1,6 @@
 /**
  * The entries of `localStorage` that make up a learner's progress
- * (`docs/contributing/browser-storage.md`).
+ * (`www/src/state/README.md`).
  */
 
 export const LESSONS_KEY = 'dynamo-lessons';
