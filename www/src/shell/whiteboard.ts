@@ -9,7 +9,7 @@ import type { OpView } from '../engine/types';
 import { checksBox } from '../features/checks/checks';
 import { RING_TOOLS } from '../features/ring/tools';
 import { Board } from '../features/whiteboard/board';
-import { settingsRow } from '../features/whiteboard/controls';
+import { controlsWith } from '../features/whiteboard/controls';
 import { BoardFigure } from '../features/whiteboard/figure';
 import { insidePanel } from '../features/whiteboard/inside';
 import { BoardScreen, styles } from '../features/whiteboard/screen';
@@ -181,8 +181,7 @@ export class SimulatedWhiteboard {
 
   /** With many tokens, a join and a partition have more choices than the whiteboard's buttons. */
   #ringTools(widgets: Widgets): TemplateResult {
-    return html`<div class="board-controls">${widgets.tools([...RING_TOOLS, 'legend'])}
-      ${settingsRow(this.#board)}</div>`;
+    return controlsWith(this.#board, widgets.tools([...RING_TOOLS, 'legend']));
   }
 
   /** The table and the open node would answer a lesson's question. */

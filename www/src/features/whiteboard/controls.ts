@@ -74,7 +74,7 @@ function partitionForm(board: Board, side: Set<number>): TemplateResult {
       >Cancel</button></form>`;
 }
 
-export function settingsRow(board: Board): TemplateResult {
+function settingsRow(board: Board): TemplateResult {
   const { members, quorums, engine } = board;
   if (members.length === 0) return html`<div class="board-row"></div>`;
   const nMax = Math.min(N_MAX, members.length, engine.history?.nMax ?? 0);
@@ -83,6 +83,11 @@ export function settingsRow(board: Board): TemplateResult {
     ${shapeField(board, 'N', { now: quorums.n, most: nMax }, (n) => ({ n }))}
     ${quorumField(board, 'r', 'Responses that a read waits for')}
     ${quorumField(board, 'w', 'Acknowledgements that a write waits for')}</div>`;
+}
+
+/** Puts other buttons in place of the whiteboard's own, above its settings. */
+export function controlsWith(board: Board, buttons: unknown): TemplateResult {
+  return html`<div class="board-controls">${buttons} ${settingsRow(board)}</div>`;
 }
 
 /** The form for a partition takes the place of the settings, so that the ring keeps its size. */
