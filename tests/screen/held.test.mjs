@@ -57,6 +57,17 @@ test('a write is drawn as it happens, and shows no latency', () =>
     expect(caption(one)).toMatch(/^Ann’s read of cart:ann succeeded: A and [BC] responded/);
   }));
 
+test('a request that is sent during a pause waits too', () =>
+  withCart(async (one) => {
+    const { ring, commands, world } = one;
+    const write = await pauseAfter(one, 1);
+    void one.thread.run(() => perform(ring, commands, READ));
+    await world.scheduler.pass(20_000);
+    expect([write.outcome, ring.held.op.kind, ring.held.hops]).toEqual(['ok', 'get', 0]);
+    await finish(one);
+    expect(ring.held.op.outcome).toBe('ok');
+  }));
+
 test('a paused write leaves the ring healthy, until a node is killed', () =>
   withCart(async (one) => {
     const status = () => one.ring.health.situation()?.report.health.status;

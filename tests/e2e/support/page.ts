@@ -131,7 +131,8 @@ export class Playground {
   async unfoldAll(): Promise<void> {
     await expect(this.page.locator('.app.whiteboard')).toHaveAttribute('aria-busy', 'false');
     await this.show('Stores');
-    for (const fold of await this.page.locator('.board-fold, .time-switch[aria-expanded]').all())
+    const folds = this.page.locator('.board-fold > :first-child, .time-switch[aria-expanded]');
+    for (const fold of await folds.all())
       if ((await fold.getAttribute('aria-expanded')) === 'false') await fold.dispatchEvent('click');
     await this.show(/^(Ann|Actions)$/);
   }

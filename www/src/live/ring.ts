@@ -247,10 +247,12 @@ export class LiveRing extends Emitter<'reported'> {
 
   /** Holds the ring for a request of this key. Resolves when the hold is over. */
   async hold(key: string, send: SendRequest, plan?: HoldPlan): Promise<void> {
+    // A request that is sent during a pause waits too.
+    const isPaused = this.holding?.isPaused;
     await this.held?.end('request');
     this.held = new HeldRequest(this, key);
     this.ui.changed();
-    await this.held.run(send, plan);
+    await this.held.run(send, { ...plan, startsPaused: plan?.startsPaused || isPaused });
   }
 
   /** Asks a running member where a key belongs. */

@@ -51,6 +51,7 @@ export class SimulatedWhiteboard {
     this.#screen = new BoardScreen(this.#board);
     adopt(host.shadowRoot, styles + switchStyles + ownStyles);
     app.ui.on('change', this.#changed);
+    app.ui.on('inspect', this.#unfoldForRing);
     app.playback.drawers.add((real) => this.figure?.draw(real));
     this.#changed();
   }
@@ -93,6 +94,14 @@ export class SimulatedWhiteboard {
     if (this.#hasOwnRing) return;
     this.figure?.stop();
     this.figure = undefined;
+  };
+
+  /** Only the inspector has the ring's figures, such as those of a load. */
+  #unfoldForRing = (): void => {
+    const { ui } = this.parts.app;
+    if (!this.isShown() || ui.selection.tab !== 'ring') return;
+    this.#hasInspector = true;
+    ui.changed();
   };
 
   /** Each ring paints in a worker of its own, so the page's usual ring ends when this one begins. */

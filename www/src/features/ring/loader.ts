@@ -107,5 +107,6 @@ export class Loader {
     if (app.ui.notice) return;
     this.isOpen = false;
     app.ui.select({ tab: 'ring' });
+    app.ui.emit('inspect');
   }
 }

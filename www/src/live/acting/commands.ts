@@ -246,7 +246,11 @@ export class Commands {
     const { reports, members } = this.#ring;
     const isJoining = (name: string) => {
       const { id = -1 } = this.#local.supervisor(name)?.started ?? {};
-      return reports?.nodes.get(id)?.report?.node?.membership === 'joining';
+      const { report, isSilent } = reports?.nodes.get(id) ?? {};
+      if (report?.node?.membership === 'joining') return true;
+      // The report that shows a new node as a member is on its way.
+      const isNew = reports?.view?.used_names.includes(name) === false;
+      return isNew && id >= 0 && !isSilent && !report?.killed;
     };
     const outsiders = this.#local.names.filter((name) => !members.some((m) => m.name === name));
     return this.#adding.length > 0 || outsiders.some(isJoining);
