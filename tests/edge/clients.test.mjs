@@ -51,7 +51,11 @@ async function statusOf(url, options, send) {
 async function workerd(t, variables) {
   const config = { RING: 'edge', NODES: 'A', CONFIG: '{"n":1,"r":1,"w":1}' };
   const bindings = { DYNAMO_SECRET: SECRET, ...config, ...variables };
-  const { runtime, url } = await startWorkerd({ script: await bundleWorker(), bindings });
+  const { runtime, url } = await startWorkerd({
+    script: await bundleWorker(),
+    folder: folder(t),
+    bindings,
+  });
   t.after(() => runtime.dispose());
   return url;
 }

@@ -218,7 +218,11 @@ test('a ring is copied to workerd with another N; an incomplete export fails', a
   const exported = readFileSync(file, 'utf8');
 
   const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', GRACE_MS: '0', NODES: 'A,B,C' };
-  const { runtime, url } = await startWorkerd({ script: await bundleWorker(), bindings });
+  const { runtime, url } = await startWorkerd({
+    script: await bundleWorker(),
+    folder: folder(t),
+    bindings,
+  });
   t.after(() => runtime.dispose());
   const edge = new Client(`${url}/rings/edge`);
   const objects = [...'ABC'].map((name) => new Client(`${url}/nodes/${name}/rings/edge`));

@@ -11,15 +11,9 @@ import { freePort } from './support/ring.mjs';
 test('`npm run edge` opens no connection to another machine', async (t) => {
   const network = offline(t);
   const data = folder(t);
-  // Each of these could otherwise hide Miniflare's download of cf.json.
-  const env = {
-    ...network.env,
-    NODE_ENV: undefined,
-    CLOUDFLARE_CF_FETCH_ENABLED: undefined,
-    CLOUDFLARE_CF_FETCH_PATH: `${data}/cf.json`,
-  };
   const flags = ['--nodes', '3', '--port', String(await freePort()), '--data', data];
-  const edge = new Program(t, process.execPath, [inRoot('tools/run.mjs'), 'edge', ...flags], env);
+  const args = [inRoot('tools/run.mjs'), 'edge', ...flags];
+  const edge = new Program(t, process.execPath, args, network.env);
   await edge.said(/Stop it with Ctrl\+C/, 120_000);
   await edge.stop();
   assert.ok(network.programs().includes('run.mjs'));

@@ -1,7 +1,7 @@
 // Tests of the API and the commands. `package.test.mjs` registers them with its installed package.
 
 import assert from 'node:assert/strict';
-import { readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { pathToFileURL } from 'node:url';
@@ -29,10 +29,11 @@ export function apiTests(folder, run) {
   /** Starts the manual's ring with this many nodes, on free ports. */
   async function startRing(t, size) {
     const [nodes, programs] = [[], []];
+    const data = mkdtempSync(join(folder, 'ring-'));
     for (const name of 'ABCD'.slice(0, size)) {
       const address = `127.0.0.1:${await freePort()}`;
       const args = ['node', '--ring', 'shop', '--name', name, '--listen', address];
-      args.push('--data', join(folder, `ring-${size}`, name));
+      args.push('--data', join(data, name));
       if (nodes[0]) args.push('--join', nodes[0]);
       const env = { DYNAMO_SECRET: SECRET };
       programs.push(new Program(t, process.execPath, [inPackage('lib/command.mjs'), ...args], env));
@@ -118,6 +119,9 @@ export function apiTests(folder, run) {
       sim.command({ explode: {} });
       const client = new Client({ nodes: [], ring: '', secret: '', codec: text });
       await client.update('k', (values) => values.join());
+      await client.update('k', () => '', { metadata: ([one]) => ({ ...one.metadata, was: one.value }) });
+      // @ts-expect-error
+      await client.put('k', '', { metadata: { count: 1 } });
       // @ts-expect-error
       await client.put('k', 1);
       const element = document.createElement('dynamo-playground');
@@ -150,6 +154,25 @@ export function apiTests(folder, run) {
       () => 'a healthy ring',
     );
     assert.equal((await client.health()).members, 3);
+  });
+
+  test('metadata survives a put, an update and an import beyond the limit of a put', async (t) => {
+    const { Client } = await load('client');
+    const { nodes } = await startRing(t, 3);
+    const client = new Client({ nodes, ring: 'shop', secret: SECRET });
+    const stored = async (key) => (await client.get(key)).versions.map((one) => one.metadata);
+    const metadata = { owner: 'Jürgen 🦆', note: ' two\nlines ', empty: '' };
+    await client.put('cart', 1, { metadata });
+    // A tombstone beside the value is no version.
+    await client.delete('cart', await client.put('cart', 2));
+    await client.update('cart', ([count]) => count + 1);
+    assert.deepEqual(await stored('cart'), [metadata]);
+
+    const large = { note: 'x'.repeat(200_000), 'Any name': 'ü' };
+    const input = JSON.stringify({ key: 'large', versions: [{ value: '1', metadata: large }] });
+    const args = [inPackage('lib/command.mjs'), 'ring', 'import', '--url', nodes[0]];
+    run(process.execPath, args, folder, { input, env: { DYNAMO_SECRET: SECRET } });
+    assert.deepEqual(await stored('large'), [large]);
   });
 
   test('eight clients lose no acknowledged item of a cart when a node is killed', async (t) => {

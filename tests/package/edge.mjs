@@ -1,5 +1,5 @@
 // @ts-check
-// The command `edge` of the installed package, without miniflare and with it.
+// The command `edge` of the installed package, without workerd and with it.
 
 import assert from 'node:assert/strict';
 import { spawn } from 'node:child_process';
@@ -16,14 +16,13 @@ const RECIPE = ['--nodes', '8', '--zones', 'West,Central', '--data', '.dynamo/sh
 
 /** @param {string} packed The packed file, which an earlier test writes. */
 export function edgeTests(packed) {
-  test('edge says how to install miniflare, and then keeps a ring across a restart', async (t) => {
+  test('edge says how to install workerd, and then keeps a ring across a restart', async (t) => {
     const cwd = installed('edge', packed);
     const args = [...COMMAND, 'edge', ...RECIPE, '--port', `${await freePort()}`];
     const before = readdirSync(cwd);
     const { status, stdout, stderr } = run('npx', args, cwd, { ok: false });
     assert.deepEqual([status, stdout, readdirSync(cwd)], [1, '', before]);
-    const [, advice = ''] =
-      /^✕ edge needs .*\n {2}npm (install miniflare@[\d.]+)\n$/.exec(stderr) ?? [];
+    const [, advice = ''] = /^✕ edge needs .* with: npm (install workerd\S+)\n$/.exec(stderr) ?? [];
     assert.ok(advice, stderr);
     run('npm', [...advice.split(' '), '--no-audit', '--no-fund'], cwd);
 

@@ -22,7 +22,7 @@ export function bundleNode() {
 
 /** The package's command, for `npm run ring`. Returns its path. */
 export function bundleCommand() {
-  return bundle('www/server/cli/commands/main.ts', 'command', { external: ['ws', 'miniflare'] });
+  return bundle('www/server/cli/commands/main.ts', 'command', { external: ['ws'] });
 }
 
 /** What `npm start -- --lan` serves with. Gives its path. */
@@ -32,7 +32,7 @@ export function bundleLan() {
 
 /** Returns the path of the module that `npm run edge` shares with the package's command. */
 export function bundleEdge() {
-  return bundle('www/server/cli/edge/serve.ts', 'edge', { external: ['miniflare'] });
+  return bundle('www/server/cli/edge/serve.ts', 'edge', { external: [] });
 }
 
 /** A worker for workerd, which wants modules as files of their own. Gives its path. */

@@ -51,7 +51,7 @@ async function bundle(name, entry, { minify = false, plugins = [] }) {
       minify,
       rolldownOptions: {
         input: { [name]: inRoot(entry) },
-        external: ['ws', 'miniflare'],
+        external: ['ws'],
         output: { entryFileNames: '[name].mjs', chunkFileNames: `${name}-[name].mjs` },
       },
     },

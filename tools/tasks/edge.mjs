@@ -25,7 +25,7 @@ export default async function edge(args) {
   await ensureWasm();
   const { runEdge } = await import(pathToFileURL(await bundleEdge()).href);
   await runEdge(flags, {
-    installAdvice: () => 'miniflare is not installed. Run `npm ci`.',
+    installAdvice: () => 'Install it with: npm ci',
     async files() {
       await refreshPage();
       return { script: await bundleWorker(), site: dist };

@@ -1,15 +1,20 @@
 import { afterEach, expect, test, vi } from 'vitest';
-import { Client, type ClientOptions, text, type WriteOptions } from './client';
+import { Client, type ClientOptions, type Metadata, text, type WriteOptions } from './client';
 
 afterEach(() => vi.unstubAllGlobals());
 
 const CONTEXT = { 'X-Dynamo-Context': 'ctx' };
+const META = 'x-dynamo-meta-';
 const networkError = (code: string) => () => {
   throw new TypeError('fetch failed', { cause: { code } });
 };
 const failed = (status: number, definite?: boolean) => () =>
   Response.json({ error: 'why', definite }, { status });
-const sibling = (value: string, deleted = false) => ({ value_base64: btoa(value), deleted });
+const sibling = (value: string, metadata = {}, clock: object = { A: 1 }) => ({
+  value_base64: btoa(value),
+  metadata,
+  clock,
+});
 
 const REPLIES = {
   refused: networkError('ECONNREFUSED'),
@@ -21,12 +26,20 @@ const REPLIES = {
   proxy: () => new Response('<h1>Unavailable</h1>', { status: 503 }),
   otherServer: () => new Response('<h1>Welcome</h1>'),
   written: () => new Response(null, { status: 204, headers: CONTEXT }),
-  milk: () => new Response('milk', { headers: CONTEXT }),
+  milk: () => Response.json([sibling('milk')], { headers: CONTEXT }),
   missing: () => Response.json({}, { status: 404, headers: { 'X-Dynamo-Deleted': 'false' } }),
   dotted: () => Response.json({ versioning: 'dotted' }),
   timestamps: () => Response.json({ versioning: 'last-write-wins' }),
+  described: () => {
+    const all = [
+      sibling('1', { 'content-type': 'text/x', owner: 'bob', shop: 'west' }),
+      sibling('1', { owner: 'ann', note: '' }, { B: 2 }),
+    ];
+    return Response.json(all, { status: 300, headers: CONTEXT });
+  },
+  imported: () => Response.json([sibling('1', { note: 'x'.repeat(20_000) })], { headers: CONTEXT }),
   siblings: () => {
-    const all = [sibling('1'), sibling('', true), sibling('2'), sibling('1')];
+    const all = [sibling('1'), sibling('2'), sibling('1')];
     return Response.json(all, { status: 300, headers: CONTEXT });
   },
 };
@@ -36,16 +49,22 @@ type Reply = keyof typeof REPLIES;
 function scripted(replies: Reply[], options: Partial<ClientOptions<unknown>> = {}) {
   const sent: string[] = [];
   const queries: URLSearchParams[] = [];
+  /** The metadata headers of each put. */
+  const stored: Metadata[] = [];
   vi.stubGlobal('fetch', async (url: string, init: RequestInit) => {
     const request = new Request(url, init);
     const context = request.headers.get('X-Dynamo-Context') ?? '-';
     const reply = REPLIES[replies[sent.length]!];
     sent.push(`${new URL(url).host} ${init.method} ${context} ${await request.text()}`.trim());
     queries.push(new URL(url).searchParams);
+    const pairs = [...request.headers].filter(([name]) => name.startsWith(META));
+    if (init.method === 'PUT') {
+      stored.push(Object.fromEntries(pairs.map(([name, text]) => [name.slice(META.length), text])));
+    }
     return reply();
   });
   const all = { nodes: ['a', 'b'], ring: 'r', secret: 'f'.repeat(32), attempts: 1, ...options };
-  return { client: new Client(all), sent, queries };
+  return { client: new Client(all), sent, queries, stored };
 }
 
 test.each<[Reply[], boolean, number]>([
@@ -74,6 +93,61 @@ test('an update merges distinct live siblings once, and retries the same write',
   expect(await client.update('k', merge)).toEqual({ value: [1, 2], context: 'ctx' });
   expect(merge).toHaveBeenCalledOnce();
   expect(sent).toEqual(['a GET -', 'b GET -', 'b PUT ctx [1,2]', 'a PUT ctx [1,2]']);
+});
+
+test('a get returns every version with its metadata and clock, and equal values once', async () => {
+  expect(await scripted(['described']).client.get('k')).toEqual({
+    values: [1],
+    versions: [
+      {
+        value: 1,
+        metadata: { owner: 'bob', shop: 'west' },
+        contentType: 'text/x',
+        clock: { A: 1 },
+      },
+      { value: 1, metadata: { owner: 'ann', note: '' }, clock: { B: 2 } },
+    ],
+    context: 'ctx',
+  });
+  expect((await scripted(['missing']).client.get('k')).versions).toEqual([]);
+});
+
+test('a put encodes the metadata that a header would not preserve', async () => {
+  const { client, stored } = scripted(['written']);
+  await client.put('k', 1, { metadata: { a: 'ann', b: 'Jürgen', c: ' x\n', d: '\ufeff' } });
+  expect(stored).toEqual([
+    { a: 'ann', 'b*': "UTF-8''J%C3%BCrgen", 'c*': "UTF-8''%20x%0A", 'd*': "UTF-8''%EF%BB%BF" },
+  ]);
+});
+
+test.each<[unknown, string]>([
+  [{ Owner: 'ann' }, 'found the name "Owner", allowed a header name in lower case'],
+  [{ 'content-type': 'text/html' }, 'only the codec may set'],
+  [{ count: 1 }, 'metadata.count: found number, allowed a string'],
+  [{ half: '\ud83e' }, 'unpaired surrogate'],
+  [{ note: 'ü'.repeat(2_100) }, 'bytes of headers, allowed 12288'],
+  [new Map([['owner', 'ann']]), 'found Map, allowed a plain object'],
+])('a put refuses invalid metadata (%#) before it sends anything', async (metadata, message) => {
+  const { client, sent } = scripted([]);
+  await expect(client.put('k', 1, { metadata: metadata as Metadata })).rejects.toThrow(message);
+  expect(sent).toEqual([]);
+});
+
+test('an update keeps the metadata of all siblings, unless it is given other', async () => {
+  const { client, stored } = scripted(Array(3).fill(['described', 'written']).flat());
+  await client.update('k', () => 2);
+  await client.update('k', () => 2, { metadata: {} });
+  await client.update('k', () => 2, {
+    metadata: (versions) => ({ owner: versions.map(({ metadata }) => metadata.owner).join() }),
+  });
+  expect(stored).toEqual([{ owner: 'bob', shop: 'west', note: '' }, {}, { owner: 'bob,ann' }]);
+});
+
+test('an update writes nothing if it cannot keep the metadata, and its advice works', async () => {
+  const { client, stored } = scripted(['imported', 'imported', 'written']);
+  await expect(client.update('k', () => 2)).rejects.toThrow(/of k cannot be kept.*Pass other/);
+  await client.update('k', () => 2, { metadata: { note: 'short' } });
+  expect(stored).toEqual([{ note: 'short' }]);
 });
 
 test('a retried delete keeps the context of its one read', async () => {

@@ -1,6 +1,8 @@
 /** The live ring of `npm run edge`, alone and mixed with a Node process and a worker. */
 
 import { expect } from '@playwright/test';
+import { build, type Rolldown } from 'vite';
+import { inRoot } from '../../../tools/lib/paths.mjs';
 import { insecure, test } from '../support/lifecycle';
 import { Live, SLOW } from '../support/live';
 import { freePort, Machine, Member, SECRET } from '../support/nodes';
@@ -40,6 +42,26 @@ test('the first minute runs on six Durable Objects, and curl appears', async ({ 
   await page.goto(link.replace(SECRET, 'f'.repeat(32)));
   await expect(live.caption).toContainText('refused this page: the secret does not match');
   await expect(live.nodes).toHaveCount(0);
+});
+
+test('the package’s client keeps non-ASCII metadata from another origin', async ({ page }) => {
+  const { host } = await machine.edge('--nodes', '3');
+  const lib = { entry: inRoot('www/api/client.ts'), formats: ['es' as const] };
+  const built = await build({ configFile: false, logLevel: 'warn', build: { lib, write: false } });
+  const code = (built as Rolldown.RolldownOutput[])[0]?.output[0].code ?? '';
+  await page.goto(`http://${host.replace('127.0.0.1', 'localhost')}/manual/`);
+  const metadata = { owner: 'Jürgen 🦆', shop: 'west' };
+  const versions = await page.evaluate(
+    async ({ code, options, metadata }) => {
+      const url = URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
+      const client = new (await import(url)).Client(options);
+      await client.put('cart', ['milk'], { metadata });
+      await client.update('cart', (carts: string[][]) => [...carts.flat(), 'eggs']);
+      return (await client.get('cart')).versions;
+    },
+    { code, options: { nodes: [host], ring: 'edge', secret: SECRET }, metadata },
+  );
+  expect(versions).toMatchObject([{ value: ['milk', 'eggs'], metadata }]);
 });
 
 test('a forgotten page stops its shoppers and disconnects, and says so', async ({

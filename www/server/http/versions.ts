@@ -1,8 +1,8 @@
 /** What a get found, as an answer: nothing 404, one value 200, siblings 300. */
 
+import { metadataHeaders } from '../../shared/metadata-headers.ts';
 import type { Version } from '../../shared/peer.ts';
 import { joined, json } from './answer.ts';
-import { metadataHeaders } from './metadata.ts';
 
 /** Values are bytes of somebody else's: no browser is to take one for a page of ours. */
 const GUARDED = {
@@ -11,18 +11,32 @@ const GUARDED = {
   'X-Content-Type-Options': 'nosniff',
   'Accept-Ranges': 'none',
 };
+const VARY = { Vary: 'Accept' };
+
+/** How a get returns what it found. */
+export type Form =
+  /** One value as the body, and siblings as parts. */
+  | 'multipart'
+  /** One value as the body, and siblings as a JSON list. */
+  | 'json'
+  /** A JSON list, also for one value. */
+  | 'list';
 
 /** `tag` names exactly these versions, whichever node gives them. */
 export async function versionsAnswer(
   versions: readonly Version[],
   tag: string,
-  asJson: boolean,
+  form: Form,
 ): Promise<Response> {
   const [first] = versions;
   if (!first || versions.every((version) => version.deleted)) return nothing(true);
-  if (versions.length > 1) return asJson ? listed(versions) : multipart(versions);
+  if (versions.length > 1) {
+    return form === 'multipart' ? multipart(versions) : json(listed(versions), 300, VARY);
+  }
+  const ETag = `"${tag}"`;
+  if (form === 'list') return json(listed(versions), 200, { ETag });
   const headers = new Headers([...Object.entries(GUARDED), ...metadataHeaders(first.metadata)]);
-  headers.set('ETag', `"${tag}"`);
+  headers.set('ETag', ETag);
   return new Response(first.value as Uint8Array<ArrayBuffer>, { status: 200, headers });
 }
 
@@ -32,11 +46,10 @@ export function nothing(deleted: boolean): Response {
   return json({ error, deleted }, 404, { 'X-Dynamo-Deleted': String(deleted) });
 }
 
-function listed(versions: readonly Version[]): Response {
-  const entries = versions.map(({ value, metadata, deleted, clock }) => {
+function listed(versions: readonly Version[]): object[] {
+  return versions.map(({ value, metadata, deleted, clock }) => {
     return { value_base64: base64(value), metadata, deleted, clock };
   });
-  return json(entries, 300, { Vary: 'Accept' });
 }
 
 /** One part for each sibling. A deleted one is empty and says so. */
@@ -57,7 +70,7 @@ async function multipart(versions: readonly Version[]): Promise<Response> {
   const type = `multipart/mixed; boundary="${boundary}"`;
   return new Response(body, {
     status: 300,
-    headers: { ...GUARDED, 'Content-Type': type, Vary: 'Accept' },
+    headers: { ...GUARDED, 'Content-Type': type, ...VARY },
   });
 }
 

@@ -10,6 +10,8 @@ export interface Env {
   NODE: DurableObjectNamespace;
   /** Of classes: one object has all rooms. */
   ROOMS: DurableObjectNamespace;
+  /** The page's folder, on a local workerd. */
+  SITE?: Fetcher;
   /** `wrangler secret put DYNAMO_SECRET`: 32 hex digits. Without it the API returns 503. */
   DYNAMO_SECRET?: string;
   /** The ring's name. */
@@ -88,8 +90,11 @@ function listed(text = ''): string[] {
 
 const idOf = (env: Env, name: string) => env.NODE.idFromName(`${env.RING}/${name}`);
 
-export const objectOf = (env: Env, name: string): DurableObjectStub =>
-  env.NODE.get(idOf(env, name));
+export const objectOf = (
+  env: Env,
+  name: string,
+  options?: DurableObjectNamespaceGetDurableObjectOptions,
+): DurableObjectStub => env.NODE.get(idOf(env, name), options);
 
 /**
  * The node whose object has this id; none, when it was one of another ring or of an earlier list.

@@ -5,6 +5,9 @@ import { ALTERNATIVES, type Env, objectOf } from './env.ts';
 /** An object responds here if it can read its storage. That does not start its node. */
 export const PING_PATH = '/ping';
 
+/** Cloudflare would retry an unreachable object for ten seconds, while another could serve. */
+const NO_RETRIES = { retry: { maxRetries: 0 } };
+
 /** The objects that responded when this isolate last called them. */
 const responsive = new Set<string>();
 
@@ -24,10 +27,10 @@ export async function toFirstWorking(
   const isRead = ['GET', 'HEAD', 'OPTIONS'].includes(request.method);
   let mayRepeat = others.length > 0;
   try {
-    const object = objectOf(env, name);
     if (mayRepeat && !isRead && !responsive.has(name))
-      await object.fetch(`http://node${PING_PATH}`);
+      await objectOf(env, name, NO_RETRIES).fetch(`http://node${PING_PATH}`);
     mayRepeat &&= isRead;
+    const object = objectOf(env, name, mayRepeat ? NO_RETRIES : undefined);
     const forwarded = new Request(request);
     forwarded.headers.set(ALTERNATIVES, others.join());
     const response = await object.fetch(forwarded);

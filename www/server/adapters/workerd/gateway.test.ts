@@ -19,3 +19,17 @@ test.each([
   await expect(route(request, env as unknown as Env)).rejects.toThrow(message);
   expect(fetch).toHaveBeenCalledTimes(calls);
 });
+
+test.each([
+  ['GET', [0, 0, undefined]],
+  // Two pings, and then the write to the last object.
+  ['PUT', [0, 0, undefined]],
+])('Cloudflare retries a %s only where no other object can take over', async (method, limits) => {
+  vi.spyOn(console, 'error').mockReturnValue();
+  const fetch = vi.fn().mockRejectedValue(new Error('failed'));
+  const get = vi.fn((_: string, __?: DurableObjectNamespaceGetDurableObjectOptions) => ({ fetch }));
+  const env = { RING: 'edge', NODES: 'A,B,C', NODE: { idFromName: String, get } };
+  const request = new Request('http://localhost/rings/edge/keys/k', { method });
+  await expect(route(request, env as unknown as Env)).rejects.toThrow('stopped');
+  expect(get.mock.calls.map(([, options]) => options?.retry?.maxRetries)).toEqual(limits);
+});

@@ -8,6 +8,7 @@ import { aboutRoutes } from '../../http/routes/about.ts';
 import { RING_ROUTES, WORLD_ROUTES } from '../../http/routes/api.ts';
 import { type Env, nodes, origins, SIBLING } from './env.ts';
 import { isOverloaded, toFirstWorking } from './failover.ts';
+import { siteResponse } from './site.ts';
 
 const SUMMARY =
   '/rings/RING/keys/KEY on any node, /nodes/NAME/rings/… on a given node, and POST /run to ' +
@@ -34,6 +35,8 @@ export async function route(request: Request, env: Env): Promise<Response> {
     url.pathname = rest;
     return toNode(new Request(url, request), env, name);
   }
+  const file = env.SITE && (await siteResponse(request, env.SITE));
+  if (file) return file;
   const about = aboutRoutes(SUMMARY, (own) => openapi([...own, ...ROUTES], configuredN(env)));
   return router(about, { origins: origins(env) }, PATHS)(request);
 }

@@ -22,12 +22,16 @@ async function beginOf(
   const isHere = (name: string) => Date.now() >= (starts[name] ?? 0) && !killed.includes(name);
   const status = () => ({
     r: 2,
+    w: 2,
     problem: null,
     members: NAMES.map((name, id) => ({ id, name, is_up: true })),
     unheard: NAMES.filter((name) => !isHere(name)),
   });
   let begunAt: number | undefined;
-  const begin = () => (begunAt = Date.now());
+  const begin = (...args: unknown[]) => {
+    begunAt = Date.now();
+    return args;
+  };
   const host = {
     isMember: () => true,
     replicasOf: () => REPLICAS,
@@ -35,6 +39,8 @@ async function beginOf(
     operator: { status, health: begin, remove: begin, scan: begin },
     view() {},
     get: begin,
+    put: begin,
+    delete: begin,
   } as unknown as PeerHost & RingNode;
   const ping = (name: string) =>
     new Promise((resolve) => setTimeout(resolve, Math.max(0, (starts[name] ?? 0) - Date.now())));
@@ -60,6 +66,26 @@ test.each([
   ['the replicas are killed', {}, { killed: 'DE' }, 1_000],
 ])('if %s, the first get waits for as long as that helps', async (_, starts, options, ms) => {
   expect(await beginOfGet(starts, options)).toBe(ms);
+});
+
+test.each([
+  [3_000, 1_000],
+  [500, 1],
+  [0, 0],
+])('a timeout of %i ms has %i ms left after the wait for a quorum', async (timeoutMs, left) => {
+  const key = new Uint8Array();
+  const how = { context: '', r: 0, w: 0, timeoutMs };
+  let calls: Promise<unknown> | undefined;
+  const request = (node: RingNode) => {
+    calls = Promise.all([node.get(key, how), node.put(key, key, {}, how), node.delete(key, how)]);
+  };
+  await beginOf(request, { D: 3_000, E: 3_000 });
+  const rest = { ...how, timeoutMs: left };
+  expect(await calls).toEqual([
+    [key, rest],
+    [key, key, {}, rest],
+    [key, rest],
+  ]);
 });
 
 test.each<[string, (node: RingNode) => unknown]>([

@@ -1,18 +1,16 @@
 /** `dynamo-playground edge`: runs a ring of Durable Objects on a local workerd. */
 
-import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { devDependencies } from '../../../../package.json';
+import { installAdvice } from '../edge/install.ts';
 import { FLAGS } from '../edge/options.mjs';
 import { runEdge } from '../edge/serve.ts';
 import { parseFlags } from '../flags.ts';
-import { userShell } from '../shell.mjs';
 
 export const usage = (invocation: string): string => `Usage: ${invocation} [OPTIONS]
 
 Runs a ring on workerd, Cloudflare's edge runtime, and serves the page that shows it.
-It needs the package miniflare.
+It needs the package workerd.
 
   --nodes N            3 to 24; default: 6, or those that the folder has
   --zones A,B          the zones, through which the nodes take turns
@@ -28,21 +26,9 @@ const pathOf = (path: string): string => resolve(fileURLToPath(new URL(path, imp
 export async function main(args: string[]): Promise<void> {
   const { values } = parseFlags({ args, options: FLAGS });
   await runEdge(values, {
-    installAdvice,
+    installAdvice: () => installAdvice(pathOf('..')),
     files: async () => ({ script: pathOf('./edge-worker.mjs'), site: pathOf('../dist') }),
     // npm's shell forwards no signal. Any other parent may end on purpose, as under `nohup`.
     isTiedToParent: process.env.npm_lifecycle_event === 'npx',
   });
-}
-
-/** miniflare must be installed where this package is. */
-function installAdvice(): string {
-  const project = pathOf('../../..');
-  const isGlobal = !existsSync(join(project, 'package.json'));
-  const where = isGlobal || project === process.cwd() ? '' : ` in ${project}`;
-  const install = `${userShell().npm} install${isGlobal ? ' --global' : ''}`;
-  return (
-    `edge needs the package miniflare, which contains workerd. Install it${where} with:\n` +
-    `  ${install} miniflare@${devDependencies.miniflare}`
-  );
 }

@@ -1,6 +1,7 @@
 /** Runs a ring on a local workerd, for `dynamo-playground edge` and for `npm run edge`. */
 
 import { existsSync, readFileSync } from 'node:fs';
+import type { RingStatus } from '../../../shared/generated/api.ts';
 import { writeWhole } from '../../adapters/node/durable.ts';
 import { readModule } from '../../adapters/node/modules.ts';
 import { endWith, stopBecause } from '../ending.ts';
@@ -10,6 +11,7 @@ import { endWithParent } from '../parent.mjs';
 import { printableLink } from '../secret-link.ts';
 import { curlLine, userShell } from '../shell.mjs';
 import { checkSpace, checkZones, databaseCheck } from './guards.ts';
+import { checkWorkerd } from './install.ts';
 import { chooseRing, type Flags } from './options.mjs';
 import { StartError } from './start-error.mjs';
 import { checkPort, superviseWorkerd } from './supervise.mjs';
@@ -31,7 +33,7 @@ type Variables = Record<string, string>;
 
 /** What differs between a clone and the installed package. */
 export interface Launcher {
-  /** Returns the advice for a system on which miniflare is not installed. */
+  /** Returns a sentence that says how to install workerd. */
   installAdvice(): string;
   /** Returns the worker's bundle and the page's folder. The data folder is locked by then. */
   files(): Promise<{ script: string; site: string }>;
@@ -44,22 +46,13 @@ export async function runEdge(flags: Flags, launcher: Launcher): Promise<void> {
   try {
     // Invalid flags must not create the folder.
     chooseRing(flags);
-    await checkMiniflare(launcher);
+    checkWorkerd(launcher.installAdvice);
     await serve(flags, launcher);
   } catch (error) {
     if (!(error instanceof StartError)) return endWith(error);
     console.error(`✕ ${error.message}`);
     process.exit(error.status);
   }
-}
-
-async function checkMiniflare(launcher: Launcher): Promise<void> {
-  await import('miniflare').catch(({ code, message }: NodeJS.ErrnoException) => {
-    const isMissing = code === 'ERR_MODULE_NOT_FOUND' && message.includes("'miniflare'");
-    if (isMissing) throw new StartError(launcher.installAdvice());
-    const advice = 'Start Node processes instead; see docs/reference/real-rings.md.';
-    throw new StartError(`workerd cannot run here (${message.split('\n')[0]}). ${advice}`);
-  });
 }
 
 /** Locks the folder, and runs the ring in it. */
@@ -106,7 +99,9 @@ async function serve(flags: Flags, launcher: Launcher): Promise<void> {
   // Existing journals have now accepted the secret and the settings.
   storeSecret();
   store('settings', CONFIG);
-  tell(ADDRESS, data, secret, nodes, zones);
+  const removed = await removedNodes(ADDRESS, secret);
+  const isMember = (_: string, at: number) => !removed.includes(nodes[at] ?? '');
+  tell(ADDRESS, data, secret, nodes.filter(isMember), zones.filter(isMember));
 }
 
 /** The journals have the settings too, but a new node, or one that has lost its disk, has none. */
@@ -126,6 +121,18 @@ async function founded(address: string, secret: string, nodes: string[]): Promis
       console.log(`Node ${name} is down: ${JSON.parse(said).error}.`);
     else if (!response.ok) throw new StartError(`Node ${name} failed to start: ${said}`);
   }
+}
+
+/** Returns the nodes that have left the ring, or are leaving it. The folder still lists them. */
+async function removedNodes(address: string, secret: string): Promise<string[]> {
+  const headers = { Authorization: `Bearer ${secret}` };
+  const response = await fetch(`${address}/rings/${RING}/members`, { headers });
+  // Every member may be killed.
+  if (!response.ok) return [];
+  const { members }: RingStatus = await response.json();
+  return members
+    .filter(({ membership }) => membership === 'removed' || membership === 'leaving')
+    .map(({ name }) => name);
 }
 
 /** A runtime that has just begun, on a busy machine, may close a connection without an answer. */
@@ -150,7 +157,7 @@ function tell(
   nodes: string[],
   zones: string[],
 ): void {
-  const [first = '', second = ''] = nodes;
+  const [first = '', second = first] = nodes;
   const at = (name: string) => `${address}/nodes/${name}/rings/${RING}`;
   const file = `${data}/secret`;
   const curl = (name: string, ...args: string[]) =>

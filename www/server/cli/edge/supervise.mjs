@@ -2,7 +2,6 @@
 // Ties workerd to the process that starts it, so that neither runs without the other.
 
 import { spawn } from 'node:child_process';
-import { subscribe, unsubscribe } from 'node:diagnostics_channel';
 import { once } from 'node:events';
 import { createServer } from 'node:net';
 import { StartError } from './start-error.mjs';
@@ -33,34 +32,29 @@ export async function checkPort(port) {
  * @param {(how: string) => void} onCrash Is called if workerd ends first.
  */
 export async function superviseWorkerd(host, options, onCrash) {
-  let isStopping = false;
-  // Miniflare neither exposes its child process nor reports that it has ended.
-  const onChild = (/** @type {unknown} */ message) => {
-    const { process: child } = /** @type {{ process: ChildProcess }} */ (message);
-    child.once('spawn', () => {
-      if (child.spawnargs[1] !== 'serve') return;
-      killWithThisProcess(child, `✕ ${host} has stopped, because its command was killed`);
-      child.once('exit', (status, signal) => {
-        // Ctrl+C reaches both processes, in either order.
-        setTimeout(() => isStopping || onCrash(signal ?? `status ${status}`), 100);
+  /** @type {'starting' | 'running' | 'stopping'} */
+  let state = 'starting';
+  /** @param {ChildProcess} child */
+  const onSpawn = (child) => {
+    killWithThisProcess(child, `✕ ${host} has stopped, because its command was killed`);
+    const ended = once(child, 'exit');
+    ended.then(([status, signal]) => {
+      // Ctrl+C reaches both processes, in either order.
+      setTimeout(() => state === 'running' && onCrash(signal ?? `status ${status}`), 100);
+    });
+    for (const signal of ['SIGTERM', 'SIGINT']) {
+      // Not `once`: npm forwards a signal that the whole group gets anyway.
+      process.on(signal, () => {
+        state = 'stopping';
+        child.kill('SIGKILL');
+        ended.then(() => process.exit(0));
       });
-    });
+    }
   };
-  subscribe('child_process', onChild);
-  const { runtime } = await startWorkerd(options)
-    .catch((error) => {
-      throw new StartError(`workerd failed to start: ${error.message}`);
-    })
-    .finally(() => unsubscribe('child_process', onChild));
-  for (const signal of ['SIGTERM', 'SIGINT']) {
-    // Miniflare's own listener ends this process before the runtime has ended.
-    process.removeAllListeners(signal);
-    // npm forwards a signal that the whole group gets anyway.
-    process.on(signal, () => {
-      if (!isStopping) runtime.dispose().then(() => process.exit(0));
-      isStopping = true;
-    });
-  }
+  await startWorkerd({ ...options, onSpawn }).catch((error) => {
+    throw new StartError(`workerd failed to start: ${error.message}`);
+  });
+  if (state === 'starting') state = 'running';
 }
 
 /**
@@ -68,8 +62,6 @@ export async function superviseWorkerd(host, options, onCrash) {
  * @param {string} message Is printed if this process was killed.
  */
 function killWithThisProcess(child, message) {
-  // Before the listener that releases the folder's lock.
-  process.prependOnceListener('exit', () => child.kill('SIGKILL'));
   // On Windows, Node's children are in a job object that ends with it.
   if (process.platform === 'win32') return;
   const args = ['-c', WATCHDOG, 'watchdog', `${child.pid}`, message];

@@ -1,16 +1,26 @@
 // @ts-check
-// Runs the worker on a local workerd, as `wrangler.toml` describes it.
+// Runs the worker on a local workerd.
 
-import { readFileSync } from 'node:fs';
-import { dirname, join, resolve } from 'node:path';
+import { spawn } from 'node:child_process';
+import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { createRequire } from 'node:module';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+import { configText, SCRIPT, WASM_MODULES } from './workerd-config.mjs';
 
-/** When this changes, so does what workerd does. The same date stands in `wrangler.toml`. */
-const COMPATIBILITY_DATE = '2026-04-01';
-/** The wasm modules that the worker imports. */
-const MODULES = ['dynamo_playground', 'dynamo_peer'];
+/** @typedef {import('node:child_process').ChildProcess} ChildProcess */
+/** @typedef {import('node:stream').Readable} Readable */
 
 /**
- * Returns the runtime, and the address that it serves.
+ * Loads the npm package workerd. Throws if it is missing, or has no program for this system.
+ * @returns {{ default: string, version: string, compatibilityDate: string }} The program's path,
+ *   its version, and the latest compatibility date that it supports.
+ */
+export const workerdPackage = () => createRequire(import.meta.url)('workerd');
+
+/**
+ * Resolves when workerd listens, to a handle that ends it and the address that it serves.
  * @param {object} options
  * @param {string} options.script The worker's bundle.
  * @param {(name: string) => Buffer} options.readModule
@@ -18,34 +28,75 @@ const MODULES = ['dynamo_playground', 'dynamo_peer'];
  * @param {string} options.folder Keeps what the objects store.
  * @param {Record<string, string>} options.bindings
  * @param {string} [options.site] The folder of the page to serve.
+ * @param {(child: ChildProcess) => void} [options.onSpawn] Is called before workerd listens.
  */
-export async function startWorkerd({ script, readModule, port = 0, folder, bindings, site }) {
-  const { Miniflare } = await import('miniflare');
-  const root = dirname(resolve(script));
-  const runtime = new Miniflare({
-    host: '127.0.0.1',
-    port,
-    // By default, Miniflare downloads sample request metadata from Cloudflare.
-    cf: false,
-    modulesRoot: root,
-    modules: [
-      { type: 'ESModule', path: join(root, 'worker.mjs'), contents: readFileSync(script) },
-      ...MODULES.map((name) => ({
-        type: /** @type {const} */ ('CompiledWasm'),
-        path: join(root, `${name}_bg.wasm`),
-        contents: new Uint8Array(readModule(name)),
-      })),
-    ],
-    compatibilityDate: COMPATIBILITY_DATE,
-    durableObjects: {
-      WORLD: { className: 'WorldObject', useSQLite: true },
-      NODE: { className: 'NodeObject', useSQLite: true },
-      ROOMS: { className: 'RoomsObject', useSQLite: true },
-    },
-    durableObjectsPersist: folder,
-    bindings,
-    ...(site && { assets: { directory: site, routerConfig: { has_user_worker: true } } }),
+export async function startWorkerd({ script, readModule, onSpawn, port = 0, ...options }) {
+  mkdirSync(options.folder, { recursive: true });
+  // workerd reads its modules relative to the configuration, and only while it starts.
+  const staging = mkdtempSync(join(tmpdir(), 'dynamo-workerd-'));
+  try {
+    copyFileSync(script, join(staging, SCRIPT));
+    for (const name of WASM_MODULES) {
+      writeFileSync(join(staging, `${name}_bg.wasm`), readModule(name));
+    }
+    const config = join(staging, 'config.capnp');
+    writeFileSync(config, configText({ ...options, port }));
+    const child = spawn(workerdPackage().default, ['serve', '--control-fd=3', config], {
+      stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
+      env: { ...process.env, DYNAMO_SECRET: options.bindings.DYNAMO_SECRET ?? '' },
+    });
+    const dispose = stopper(child);
+    child.once('spawn', () => onSpawn?.(child));
+    const [, stdout, stderr, control] = /** @type {Readable[]} */ (child.stdio);
+    onLine(stdout, (line) => console.log(line));
+    onLine(stderr, (line) => console.error(line));
+    return { runtime: { dispose }, url: `http://127.0.0.1:${await portOf(child, control)}` };
+  } finally {
+    rmSync(staging, { recursive: true, force: true, maxRetries: 5 });
+  }
+}
+
+/**
+ * Returns a function that ends the child and waits for that. The end of this process ends it too.
+ * @param {ChildProcess} child
+ * @returns {() => Promise<void>}
+ */
+function stopper(child) {
+  // After SIGTERM, workerd would wait for its open sockets. It acknowledges only durable writes.
+  const kill = () => child.kill('SIGKILL');
+  // Before the listener that releases the folder's lock.
+  process.prependOnceListener('exit', kill);
+  const closed = new Promise((resolve) => child.once('close', resolve));
+  return async () => {
+    process.off('exit', kill);
+    kill();
+    await closed;
+  };
+}
+
+/**
+ * Resolves to the port that workerd reports, or rejects if it ends first.
+ * @param {ChildProcess} child
+ * @param {Readable | undefined} control
+ * @returns {Promise<number>}
+ */
+function portOf(child, control) {
+  return new Promise((resolve, reject) => {
+    child.once('error', reject);
+    child.once('close', (status, signal) => {
+      reject(new Error(`it ended with ${signal ?? `status ${status}`}`));
+    });
+    onLine(control, (line) => {
+      const { event, port } = JSON.parse(line);
+      if (event === 'listen') resolve(port);
+    });
   });
-  const url = await runtime.ready;
-  return { runtime, url: url.origin };
+}
+
+/**
+ * @param {Readable | undefined} input
+ * @param {(line: string) => void} listener
+ */
+function onLine(input, listener) {
+  if (input) createInterface({ input }).on('line', listener);
 }

@@ -98,6 +98,23 @@ test('siblings are JSON when JSON is asked for', async () => {
   ]);
 });
 
+test('with versions=true one value is a list too, and its metadata is in no header', async () => {
+  const metadata = { 'content-type': 'text/html', 'With space': 'x'.repeat(20_000) };
+  const one = got(version('milk', { metadata: { ...metadata, who: 'ann' } }));
+  const { status, headers, response } = await ask(one, `${KEY}?versions=true`);
+  expect([status, headers.get('Content-Type')]).toEqual([200, 'application/json']);
+  expect(headers.has('X-Dynamo-Meta-Who')).toBe(false);
+  expect(await response.json()).toMatchObject([
+    { value_base64: 'bWlsaw==', metadata, clock: { A: 1 } },
+  ]);
+  const two = await ask(got(version('a'), version('b')), `${KEY}?versions=true`);
+  expect([two.status, (await two.response.json()).length]).toEqual([300, 2]);
+  expect((await ask(got(), `${KEY}?versions=true`)).status).toBe(404);
+  expect((await ask(one, `${KEY}?versions=1`)).status).toBe(400);
+  const plain = await ask(one, KEY, { headers: { Accept: 'application/json' } });
+  expect(await plain.response.text()).toBe('milk');
+});
+
 test('nothing is 404 and has no context', async () => {
   const { status, headers } = await ask({ outcome: 'got', versions: [] }, KEY);
   expect(status).toBe(404);

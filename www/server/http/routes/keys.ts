@@ -8,11 +8,11 @@ import { checkWrite, conditional } from '../conditions.ts';
 import { keyOf } from '../key.ts';
 import { metadataOf } from '../metadata.ts';
 import { asJson, failed, header, NODE_ERRORS, parameter, RING, range, ref } from '../openapi.ts';
-import { integerIn, queryOf } from '../query.ts';
+import { booleanIn, integerIn, queryOf } from '../query.ts';
 import { contentBytes } from '../record.ts';
 import type { Call, Operation, Route } from '../route.ts';
 import type { RequestOptions, RingService } from '../service.ts';
-import { nothing, versionsAnswer } from '../versions.ts';
+import { type Form, nothing, versionsAnswer } from '../versions.ts';
 
 const TIMEOUT_MS_MAX = 60_000;
 const SPLIT_ADVICE = 'split it across several keys';
@@ -33,6 +33,12 @@ const PR = parameter(
   'With 0, the read may return 404 although only fallback nodes have replied',
   { type: 'integer', enum: [0] },
 );
+const VERSIONS = parameter(
+  'query',
+  'versions',
+  'With true, one value is also returned as a JSON list of `Siblings`',
+  { type: 'boolean' },
+);
 const TIMEOUT = parameter('query', 'timeout_ms', 'How long to wait', range(TIMEOUT_MS_MAX));
 const CONTEXT = parameter('header', 'X-Dynamo-Context', 'The versions that this write supersedes');
 
@@ -50,12 +56,17 @@ const get: Operation<RingService> = {
   parameters: [
     R,
     PR,
+    VERSIONS,
     TIMEOUT,
     parameter('header', 'If-None-Match', 'Return 304 if the value has one of these tags'),
     parameter('header', 'If-Match', 'Return 412 if the value has none of these tags'),
   ],
   responses: {
-    200: { description: 'The value', headers: VALUE_HEADERS, content: { '*/*': {} } },
+    200: {
+      description: 'The value, or with versions=true a list of its one version',
+      headers: VALUE_HEADERS,
+      content: { '*/*': {} },
+    },
     300: {
       description: 'Siblings',
       headers: CONTEXT_HEADER,
@@ -70,15 +81,15 @@ const get: Operation<RingService> = {
     412: failed('The value’s ETag does not match If-Match', header('ETag')),
   },
   async handle(call, service) {
-    const { node, key, options } = await parse(call, service, ['pr']);
+    const { node, key, options } = await parse(call, service, ['pr', 'versions']);
     const trustsFallbacks = trustsFallbacksIn(call.url.searchParams);
+    const form = formOf(call);
     const reply = await node.get(key, { ...options, trustsFallbacks }).catch(badRequest);
     if (reply.outcome === 'failed') return failure(reply);
     const { versions = [], tag = '', context } = reply;
-    const isJson = versions.length > 1 && prefersJson(call.request.headers.get('Accept'));
     const response =
       versions.length > 0
-        ? await versionsAnswer(versions, tag, isJson)
+        ? await versionsAnswer(versions, tag, form)
         : nothing(context !== undefined);
     if (context) response.headers.set('X-Dynamo-Context', context);
     return conditional(call.request, response);
@@ -161,6 +172,11 @@ async function parse({ request, url }: Call, service: RingService, more: string[
     timeoutMs: integerIn(query, 'timeout_ms', TIMEOUT_MS_MAX),
   };
   return { node, key, options };
+}
+
+function formOf({ request, url }: Call): Form {
+  if (booleanIn(url.searchParams, 'versions')) return 'list';
+  return prefersJson(request.headers.get('Accept')) ? 'json' : 'multipart';
 }
 
 function trustsFallbacksIn(query: URLSearchParams): boolean {
