@@ -2,15 +2,16 @@
 
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { test } from 'node:test';
 import { bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
 import { inRoot } from '../../tools/lib/paths.mjs';
-import { Guest } from './support/class.mjs';
 import { ring } from './support/operator.mjs';
 import { folder, linkIn, Program } from './support/programs.mjs';
 import { Client, freePort, SECRET } from './support/ring.mjs';
+
+const ROOMS_ID = '58ea2f92d3b0c9298b73bd768474cedcaf33a42f930b7d4e817ff8fa6f60a4d3';
 
 test('workerd serves the page and nothing beside it, from folders with any name', async (t) => {
   const root = `${folder(t)}/José's "100%" \\ folder`;
@@ -63,16 +64,19 @@ async function startEdge(t, data, ...flags) {
   return { program, url, client: new Client(`${url}/rings/edge`, secret) };
 }
 
-test('a folder of release 0.13.0 opens with its keys and its class', async (t) => {
+test('a folder of release 0.13.0 opens with its keys, and its classes stay in place', async (t) => {
   const root = folder(t);
-  execFileSync('tar', ['-xzf', inRoot('tests/fixtures/released/edge/9845da1.tar.gz'), '-C', root]);
+  execFileSync('tar', [
+    '-xzf',
+    inRoot('tests/fixtures/released/edge/folder-9845da1.tar.gz'),
+    '-C',
+    root,
+  ]);
   const { url, client } = await startEdge(t, `${root}/ring`);
   for (const n of [1, 2, 3]) assert.equal((await client.get(`k${n}`)).text, `v${n}`);
-  const { code, key } = JSON.parse(readFileSync(`${root}/class.json`, 'utf8'));
-  const presenter = new Guest(t, url, code, { key });
-  await presenter.hears('here');
-  presenter.say({ close: { id: 'q' } });
-  assert.deepEqual((await presenter.hears('votes', ({ counts }) => counts)).counts, [0, 0, 1]);
+  // A stored class would expire, so this checks that classes are read from that release's file.
+  assert.equal((await fetch(`${url}/rooms/123456/status`)).status, 404);
+  assert.ok(existsSync(`${root}/ring/objects/-RoomsObject/${ROOMS_ID}.sqlite`));
 });
 
 test('the printed link and examples leave out a removed node', async (t) => {

@@ -3,7 +3,8 @@ import { Client, text } from './client';
 
 type Behaviour = (signal: AbortSignal) => Response | Promise<Response>;
 
-const healthy: Behaviour = () => new Response('milk', { headers: { 'X-Dynamo-Context': 'ctx' } });
+const MILK = { value_base64: btoa('milk'), metadata: {}, clock: { A: 1 } };
+const healthy: Behaviour = () => Response.json([MILK], { headers: { 'X-Dynamo-Context': 'ctx' } });
 const frozen: Behaviour = (signal) =>
   new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)));
 const busy =
