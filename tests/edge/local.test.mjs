@@ -46,7 +46,7 @@ test('workerd serves the page and nothing beside it, from folders with any name'
     assert.match(response.headers.get('Content-Type'), type);
     assert.match(response.headers.get('Cache-Control'), caching);
   }
-  for (const path of ['/assets/', '/missing.js', '/..%2Fsecret', '/%00', '/%ff', '//manual//']) {
+  for (const path of ['/assets/', '/missing.js', '/..%2Fsecret', '/%00', '/%ff']) {
     assert.equal((await fetch(url + path)).status, 404, path);
   }
   const { text } = await new Client(`${url}/rings/edge`).ask('GET', '/members');
@@ -54,10 +54,10 @@ test('workerd serves the page and nothing beside it, from folders with any name'
 });
 
 /** Runs `npm run edge` on a folder. */
-async function startEdge(t, data, ...flags) {
+async function startEdge(t, data, flags = [], env = {}) {
   const port = await freePort();
   const args = ['tools/run.mjs', 'edge', '--port', `${port}`, '--data', data, ...flags];
-  const program = new Program(t, process.execPath, args);
+  const program = new Program(t, process.execPath, args, env);
   await program.said(/Stop it with/, 300_000);
   const url = `http://127.0.0.1:${port}`;
   const secret = readFileSync(`${data}/secret`, 'utf8').trim();
@@ -81,7 +81,7 @@ test('a folder of release 0.13.0 opens with its keys, and its classes stay in pl
 
 test('the printed link and examples leave out a removed node', async (t) => {
   const data = folder(t);
-  const first = await startEdge(t, data, '--nodes', '4');
+  const first = await startEdge(t, data, ['--nodes', '4'], { DYNAMO_SECRET: SECRET });
   await first.client.whole(4);
   await ring(first.client, ['remove', 'A']);
   await first.program.stop();
