@@ -26,7 +26,7 @@ const pathOf = (path: string): string => resolve(fileURLToPath(new URL(path, imp
 export async function main(args: string[]): Promise<void> {
   const { values } = parseFlags({ args, options: FLAGS });
   await runEdge(values, {
-    installAdvice: () => installAdvice(pathOf('..')),
+    installAdvice: () => installAdvice(pathOf('..'), process.argv[1] ?? ''),
     files: async () => ({ script: pathOf('./edge-worker.mjs'), site: pathOf('../dist') }),
     // npm's shell forwards no signal. Any other parent may end on purpose, as under `nohup`.
     isTiedToParent: process.env.npm_lifecycle_event === 'npx',

@@ -1,6 +1,6 @@
 /** Checks that a usable workerd is installed, and says how to install one. */
 
-import { existsSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { userShell } from '../shell.mjs';
 import { StartError } from './start-error.mjs';
@@ -9,6 +9,14 @@ import { COMPATIBILITY_DATE } from './workerd-config.mjs';
 
 /** workerd's versions are dates. */
 const OLDEST_VERSION = `1.${COMPATIBILITY_DATE.replaceAll('-', '')}.1`;
+/** pnpm can keep a package outside the project that uses it, and does so for a global one. */
+const PNPM_STORE = /[\\/]v\d+[\\/]links[\\/]/;
+/** A current pnpm isolates each global installation, so workerd must be installed along with it. */
+const PNPM_GLOBAL_GROUP = /[\\/]global[\\/]v\d+[\\/][\w-]+$/;
+const PNPM_STATE = 'node_modules/.modules.yaml';
+/** A current pnpm fails for an install script that is not approved. Version 9 lacks this flag. */
+const ALLOW_BUILD = '--allow-build=workerd';
+const WORKERD = 'workerd@latest';
 
 /** Throws one line if workerd is missing, is too old, or has no program for this system. */
 export function checkWorkerd(advice: () => string, load = workerdPackage): void {
@@ -31,22 +39,39 @@ export function checkWorkerd(advice: () => string, load = workerdPackage): void 
   );
 }
 
-/** Returns how to install workerd where the package in the folder `home` will find it. */
-export function installAdvice(home: string, cwd = process.cwd()): string {
-  const [project = home] = home.split(/[\\/](?:node_modules|\.pnpm|\.yarn)[\\/]/);
-  const { command, isGlobal } = installerOf(project);
-  const where = isGlobal || project === cwd ? '' : ` in ${project}`;
-  return `Install it${where} with: ${command}${isGlobal ? ' --global' : ''} workerd@latest`;
+/**
+ * Returns how to install workerd where the package in the folder `home` will find it. `started` is
+ * the command's path, with its symbolic links.
+ */
+export function installAdvice(home: string, started: string, cwd = process.cwd()): string {
+  const path = PNPM_STORE.test(home) ? started : home;
+  const [project = path] = path.split(/[\\/](?:node_modules|\.pnpm|\.yarn)[\\/]/);
+  const global = globalInstaller(project);
+  if (global) return `Install it with: ${global}`;
+  const where = project === cwd ? '' : ` in ${project}`;
+  return `Install it${where} with: ${projectInstaller(project)} ${WORKERD}`;
+}
+
+/** Returns the command for a package that was installed globally, and undefined for any other. */
+function globalInstaller(project: string): string | undefined {
+  const { npm, quote } = userShell();
+  const manifest = join(project, 'package.json');
+  if (!existsSync(manifest)) return `${npm} install --global ${WORKERD}`;
+  if (existsSync(join(project, '.pnpm'))) return `pnpm add --global ${WORKERD}`;
+  if (!PNPM_GLOBAL_GROUP.test(project)) return undefined;
+  const { dependencies } = JSON.parse(readFileSync(manifest, 'utf8'));
+  const others = Object.entries(dependencies).filter(([name]) => name !== 'workerd');
+  const group = [...others.map(([name, range]) => `${name}@${range}`), WORKERD];
+  return `pnpm add --global ${ALLOW_BUILD} ${quote(group.join(','))}`;
 }
 
 /** Tells the package manager by its files, because the command may have been started without it. */
-function installerOf(project: string): { command: string; isGlobal: boolean } {
+function projectInstaller(project: string): string {
   const has = (name: string) => existsSync(join(project, name));
-  if (has('.pnpm')) return { command: 'pnpm add', isGlobal: true };
-  if (has('node_modules/.pnpm')) {
-    const root = has('pnpm-workspace.yaml') ? ' --workspace-root' : '';
-    return { command: `pnpm add${root}`, isGlobal: false };
-  }
-  if (has('yarn.lock')) return { command: 'yarn add', isGlobal: false };
-  return { command: `${userShell().npm} install`, isGlobal: !has('package.json') };
+  if (!has(PNPM_STATE)) return has('yarn.lock') ? 'yarn add' : `${userShell().npm} install`;
+  const words = ['pnpm add'];
+  if (has('pnpm-workspace.yaml')) words.push('--workspace-root');
+  const isBefore10 = /\bpnpm@\d\./.test(readFileSync(join(project, PNPM_STATE), 'utf8'));
+  if (!isBefore10) words.push(ALLOW_BUILD);
+  return words.join(' ');
 }
