@@ -114,7 +114,7 @@ function storedSettings(data: string): object {
 async function founded(address: string, secret: string, nodes: string[]): Promise<void> {
   const headers = { Authorization: `Bearer ${secret}` };
   for (const name of nodes) {
-    const response = await asked(`${address}/nodes/${name}/rings/${RING}`, headers, name);
+    const response = await asked(`${address}/nodes/${name}/rings/${RING}`, headers, `Node ${name}`);
     const said = await response.text();
     // A kill outlasts the server. Such a node has opened its journal, and will serve again.
     if (response.status === 503 && response.headers.has('Retry-After'))
@@ -126,7 +126,7 @@ async function founded(address: string, secret: string, nodes: string[]): Promis
 /** Returns the nodes that have left the ring, or are leaving it. The folder still lists them. */
 async function removedNodes(address: string, secret: string): Promise<string[]> {
   const headers = { Authorization: `Bearer ${secret}` };
-  const response = await fetch(`${address}/rings/${RING}/members`, { headers });
+  const response = await asked(`${address}/rings/${RING}/members`, headers, HOST);
   // Every member may be killed.
   if (!response.ok) return [];
   const { members }: RingStatus = await response.json();
@@ -136,7 +136,7 @@ async function removedNodes(address: string, secret: string): Promise<string[]> 
 }
 
 /** A runtime that has just begun, on a busy machine, may close a connection without an answer. */
-async function asked(url: string, headers: HeadersInit, name: string): Promise<Response> {
+async function asked(url: string, headers: HeadersInit, subject: string): Promise<Response> {
   const signal = AbortSignal.timeout(STARTED_MS);
   for (;;) {
     try {
@@ -144,7 +144,7 @@ async function asked(url: string, headers: HeadersInit, name: string): Promise<R
     } catch (thrown) {
       const { cause, message } = thrown as Error & { cause?: Error };
       const why = cause?.message ?? message;
-      if (signal.aborted) throw new StartError(`Node ${name} is not responding: ${why}`);
+      if (signal.aborted) throw new StartError(`${subject} is not responding: ${why}`);
       await new Promise((resolve) => setTimeout(resolve, AGAIN_MS));
     }
   }
