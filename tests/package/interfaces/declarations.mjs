@@ -92,8 +92,8 @@ export function declarationFacts(sources, entries) {
 function* acceptedBases(facts) {
   for (const [, type, base] of facts.map((fact) => /^(\w+) extends (\w+)$/.exec(fact) ?? [])) {
     if (!facts.includes(`${type} requires exactly []`)) continue;
-    for (const fact of facts)
-      if (new RegExp(`\\(\\d+\\) can be ${type}$`).test(fact)) yield fact.replace(/\w+$/, base);
+    const parameter = new RegExp(`(\\(\\d+\\) can be )${type}(<\\w+>)?$`);
+    for (const fact of facts) if (parameter.test(fact)) yield fact.replace(parameter, `$1${base}`);
   }
 }
 

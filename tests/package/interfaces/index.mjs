@@ -80,6 +80,11 @@ export function interfaceTests(installed) {
         'MoreOptions): Out; interface MoreOptions extends Options { e?: 1 }',
         true,
       ],
+      [
+        'Options): Out;',
+        'MoreOptions<1>): Out; interface MoreOptions<T> extends Options { e?: T }',
+        true,
+      ],
       ['d: 1', '', true],
       ['a: string', 'a?: string', false],
       ['a: string', 'a: string | null', false],
