@@ -57,7 +57,7 @@ test('every label in bold is a whole text of the page', () => {
 test('every flag is one that our commands parse, or one of another program', () => {
   const others = `allow-all allow-net allow-read data-binary disable-wasm-trap-handler example
     fuzz-dir grep lib locked mutate no-deps no-install nocapture open path px re release sanitizer test http2
-    test-name-pattern`;
+    test-name-pattern durable-objects-code-update-mode`;
   const source = sourceOf('src/cli', 'www/server/cli', 'www/shared', 'tools/tasks', 'tools/lib');
   const isKnown = (flag) =>
     others.split(/\s+/).includes(flag) ||

@@ -1,4 +1,5 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
@@ -21,7 +22,7 @@ const pnpm = (version: string) => ({
 /** Returns a new folder that has the package's folder `home`, and these files. */
 function projectWith(home: string, files: Record<string, string>): string {
   const project = mkdtempSync(join(tmpdir(), 'install-'));
-  onTestFinished(() => rmSync(project, { recursive: true }));
+  onTestFinished(() => rm(project, { recursive: true }));
   mkdirSync(join(project, home), { recursive: true });
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(project, path)), { recursive: true });

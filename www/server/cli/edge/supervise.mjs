@@ -32,29 +32,29 @@ export async function checkPort(port) {
  * @param {(how: string) => void} onCrash Is called if workerd ends first.
  */
 export async function superviseWorkerd(host, options, onCrash) {
-  /** @type {'starting' | 'running' | 'stopping'} */
-  let state = 'starting';
+  let isStopping = false;
+  /** @type {Promise<unknown[]> | undefined} */
+  let ended;
   /** @param {ChildProcess} child */
   const onSpawn = (child) => {
     killWithThisProcess(child, `✕ ${host} has stopped, because its command was killed`);
-    const ended = once(child, 'exit');
-    ended.then(([status, signal]) => {
-      // Ctrl+C reaches both processes, in either order.
-      setTimeout(() => state === 'running' && onCrash(signal ?? `status ${status}`), 100);
-    });
+    ended = once(child, 'exit');
     for (const signal of ['SIGTERM', 'SIGINT']) {
       // Not `once`: npm forwards a signal that the whole group gets anyway.
       process.on(signal, () => {
-        state = 'stopping';
+        isStopping = true;
         child.kill('SIGKILL');
-        ended.then(() => process.exit(0));
+        ended?.then(() => process.exit(0));
       });
     }
   };
   await startWorkerd({ ...options, onSpawn }).catch((error) => {
     throw new StartError(`workerd failed to start: ${error.message}`);
   });
-  if (state === 'starting') state = 'running';
+  ended?.then(([status, signal]) => {
+    // Ctrl+C reaches both processes, in either order.
+    setTimeout(() => isStopping || onCrash(`${signal ?? `status ${status}`}`), 100);
+  });
 }
 
 /**

@@ -2,7 +2,8 @@
 // Runs the worker on a local workerd.
 
 import { spawn } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -52,7 +53,7 @@ export async function startWorkerd({ script, readModule, onSpawn, port = 0, ...o
     onLine(stderr, (line) => console.error(line));
     return { runtime: { dispose }, url: `http://127.0.0.1:${await portOf(child, control)}` };
   } finally {
-    rmSync(staging, { recursive: true, force: true, maxRetries: 5 });
+    await rm(staging, { recursive: true, force: true, maxRetries: 5 });
   }
 }
 
