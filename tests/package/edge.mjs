@@ -8,6 +8,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { freePort } from '../../tools/lib/ports.mjs';
+import { workerdPackage } from '../../www/server/cli/edge/workerd.mjs';
 import { linkIn, until } from '../edge/support/programs.mjs';
 import { Client } from '../edge/support/ring.mjs';
 import { COMMAND, ENV, installed, run } from './support.mjs';
@@ -24,7 +25,9 @@ export function edgeTests(packed) {
     assert.deepEqual([status, stdout, readdirSync(cwd)], [1, '', before]);
     const [, advice = ''] = /^✕ edge needs .* with: npm (install workerd\S+)\n$/.exec(stderr) ?? [];
     assert.ok(advice, stderr);
-    run('npm', [...advice.split(' '), '--no-audit', '--no-fund'], cwd);
+    // CI takes the clone's version, so that a new workerd cannot change a commit's verdict.
+    const wanted = process.env.CI ? advice.replace('latest', workerdPackage().version) : advice;
+    run('npm', [...wanted.split(' '), '--no-audit', '--no-fund'], cwd);
 
     async function start() {
       const npx = spawn('npx', args, { cwd, env: ENV });
