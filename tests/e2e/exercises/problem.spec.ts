@@ -63,14 +63,16 @@ test('a link shows the student’s numbers in every view, and takes new ones', a
     await showView(friend, view);
     await expectNoGeneratedKey(view);
   }
+  await button(friend, 'Inspector').click();
   for (const name of ['Request', 'This ring', 'Key']) {
     await friend.getByRole('tab', { name, exact: true }).click();
     await expectNoGeneratedKey(name);
   }
 
   await showView(friend, 'Number line');
-  await field(friend, 'or ring position').fill('0.8');
-  await button(friend, 'Send').click();
+  const ann = friend.getByRole('group', { name: 'Ann' });
+  await ann.getByLabel('Position').fill('0.8');
+  await ann.getByRole('button', { name: 'Put' }).click();
   await expect(shownText(friend, 'the key at 0.8 are D, A and C')).toBeVisible();
   await showView(friend, 'Ring');
   await friend.getByRole('button', { name: /^Add a node/ }).click();

@@ -74,7 +74,7 @@ for (const [index, { guide }] of LESSONS.entries()) {
     page,
   }) => {
     const step = guide.findIndex(({ ask }) => ask);
-    const screen = screensOf(guide[step]).indexOf(0) + 1;
+    const screen = screensOf(guide[step] as Step).indexOf(0) + 1;
     await page.setViewportSize(LAPTOP);
     await animations(page, 'skip');
     await page.goto(`/?lesson=${number}&step=${step + 1}&screen=${screen}&layout=explore`);

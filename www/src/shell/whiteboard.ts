@@ -24,6 +24,7 @@ import { adopt } from '../ui/adopt';
 import { engineSwitch, styles as switchStyles } from '../ui/engine-switch';
 import { guideColumn, type Screen, standardTabs, type Widgets } from '../ui/mode';
 import { withDiscs } from '../ui/node-tag';
+import { hasNumbers } from '../ui/ring/numbers';
 import { givenTurns } from '../ui/ring/turns';
 import { SMALL_RING } from '../ui/tint';
 import { headerWith } from './header';
@@ -70,7 +71,9 @@ export class SimulatedWhiteboard {
     if (!this.isShown() || !['', 'ring'].includes(app.ui.view) || this.#hasColumn) return false;
     if (!ring) return isWhiteboard(app);
     const isLarge = ring.nodes.length > SMALL_RING || app.run.actions.some(startsClients);
-    return !isLarge && (isWhiteboard(app) || givenTurns(ring) !== null);
+    // On a ring with numbers, a newcomer needs a position, which only the toolbar's form takes.
+    const isPlain = givenTurns(ring) !== null && !hasNumbers(ring, app.run.labels);
+    return !isLarge && (isWhiteboard(app) || isPlain);
   }
 
   /** The other drawing picks the sides of a partition with the toolbar's form. */
