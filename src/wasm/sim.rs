@@ -63,6 +63,12 @@ impl Sim {
         to_js(&place::check(scenario))
     }
 
+    /// Returns the unknown requests and nodes in the guide of a scenario that `check` accepts.
+    #[wasm_bindgen(js_name = unknownNames, unchecked_return_type = "ScenarioError[]")]
+    pub fn unknown_names(scenario: &str) -> Result<JsValue, JsError> {
+        to_js(&place::unknown_names(scenario))
+    }
+
     /// Returns what is probably unintended in a scenario that `check` accepts.
     pub fn warnings(scenario: &str) -> Vec<String> {
         crate::settings::text::parse(scenario).map_or(Vec::new(), |json| warnings(&json))

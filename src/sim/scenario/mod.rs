@@ -17,6 +17,7 @@ mod screens;
 pub mod script;
 pub mod settings;
 mod tokens;
+mod unknown_names;
 pub(crate) mod warnings;
 
 use crate::base::map::Map;
@@ -96,7 +97,8 @@ impl Scenario {
 
     /// Returns what is valid but probably unintended, such as two spellings of one zone.
     pub fn warnings(&self) -> Vec<String> {
-        warnings::warnings(&self.json)
+        let unknown = self.unknown_names().into_iter().take(warnings::WARNINGS_MAX);
+        unknown.map(|name| name.to_string()).chain(warnings::warnings(&self.json)).collect()
     }
 
     /// The path of an entry of the setup's script in the JSON, such as `script[3]`.

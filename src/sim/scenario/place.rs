@@ -8,6 +8,9 @@ use crate::settings::bad_input::BadInput;
 use crate::settings::hand::strict;
 use crate::settings::text::push_name;
 
+/// Locating a name reads the whole text again.
+const LOCATED_MAX: usize = 300;
+
 /// Parses a scenario for the editor, and locates its script entries or its first error.
 pub fn check(written: &str) -> ScenarioCheck {
     let text = strict(written);
@@ -15,7 +18,7 @@ pub fn check(written: &str) -> ScenarioCheck {
     let (mut at, mut units) = (0, 0usize);
     let mut unit = |byte: usize| {
         for sign in written.bytes().take(byte).skip(at) {
-            units += usize::from(sign & 0xc0 != 0x80) + usize::from(sign >= 0xf0);
+            units += units_of(sign);
         }
         at = byte;
         units
@@ -31,14 +34,37 @@ pub fn check(written: &str) -> ScenarioCheck {
             });
             ScenarioCheck::Valid(ValidScenario { scenario: scenario.to_json(), lines })
         }
-        Err(refusal) => ScenarioCheck::Invalid(ScenarioError {
-            path: refusal.path.clone(),
-            found: refusal.found.clone(),
-            allowed: refusal.allowed.clone(),
-            place: place(place_of(&refusal, &text)),
-            nearest: refusal.nearest().map(str::to_owned),
-        }),
+        Err(refusal) => {
+            ScenarioCheck::Invalid(error_at(&refusal, place(place_of(&refusal, &text))))
+        }
     }
+}
+
+fn error_at(refusal: &BadInput, place: [usize; 2]) -> ScenarioError {
+    ScenarioError {
+        path: refusal.path.clone(),
+        found: refusal.found.clone(),
+        allowed: refusal.allowed.clone(),
+        place,
+        nearest: refusal.nearest().map(str::to_owned),
+    }
+}
+
+/// Locates each unknown request or node in the guide of a scenario that `check` accepts.
+pub fn unknown_names(written: &str) -> Vec<ScenarioError> {
+    let unknown = Scenario::from_json(written).map_or(Vec::new(), |it| it.unknown_names());
+    let text = strict(written);
+    let units = |byte: usize| written.bytes().take(byte).map(units_of).sum::<usize>();
+    let locate = |name: BadInput| {
+        let bytes = place_of(&name, &text);
+        error_at(&name, [units(bytes.start), units(bytes.end)])
+    };
+    unknown.into_iter().take(LOCATED_MAX).map(locate).collect()
+}
+
+/// Returns how many UTF-16 code units a byte of UTF-8 begins.
+fn units_of(byte: u8) -> usize {
+    usize::from(byte & 0xc0 != 0x80) + usize::from(byte >= 0xf0)
 }
 
 /// Of what is not there, the place of what it is missing in.

@@ -7,7 +7,7 @@ use crate::data::zones::skeleton;
 use crate::settings::bad_input::quoted;
 use crate::settings::json::Json;
 
-const WARNINGS_MAX: usize = 10;
+pub(super) const WARNINGS_MAX: usize = 10;
 
 /// One way to write a zone's name.
 struct Spelling<'j> {

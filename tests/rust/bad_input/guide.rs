@@ -35,6 +35,8 @@ pub fn guides() -> Vec<Row> {
         format!(r#""quiz": {{ "question": "Why?", "choices": [{choice}, {choice}] }}"#)
     };
     let control = |fields: &str| task_with(&format!(r#""controls": [{{ {fields} }}]"#));
+    let ragged =
+        r#"{ "say": "A.", "table": { "columns": ["A"], "rows": [{ "cells": ["a", "b"] }] } }"#;
     vec![
         step(
             &control(r#""action": "put", "say": "Write.""#),
@@ -61,8 +63,20 @@ pub fn guides() -> Vec<Row> {
             "say",
         ),
         step(
-            r#""after": [{ "say": "A.", "table": { "columns": ["A"], "rows": [{ "cells": ["a", "b"] }] } }]"#,
+            &format!(r#""after": [{ragged}]"#),
             "guide[0].after[0].table.rows[0].cells",
+            "a list of 2",
+            "a list of 1",
+        ),
+        step(
+            &format!(r#""before": [{{ "say": "A." }}, {ragged}]"#),
+            "guide[0].before[1].table.rows[0].cells",
+            "a list of 2",
+            "a list of 1",
+        ),
+        step(
+            &format!(r#""after": [{}{ragged}]"#, r#"{ "say": "A." }, "#.repeat(7)),
+            "guide[0].after[7].table.rows[0].cells",
             "a list of 2",
             "a list of 1",
         ),

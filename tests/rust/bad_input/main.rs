@@ -3,6 +3,7 @@
 mod guide;
 mod load;
 mod script;
+mod unknown_names;
 
 use dynamo_playground::BadInput;
 use dynamo_playground::sim::scenario::Scenario;

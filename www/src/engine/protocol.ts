@@ -198,7 +198,10 @@ export interface SimCalls {
   /** The text of a file, whatever people's programs saved it as. */
   decode: { in: { name: string; bytes: Uint8Array }; out: string };
   /** What is to be known of the text of a scenario without playing it. */
-  check: { in: { text: string }; out: (ValidScenario | ScenarioError) & { warnings: string[] } };
+  check: {
+    in: { text: string };
+    out: (ValidScenario | ScenarioError) & { warnings: string[]; unknown: ScenarioError[] };
+  };
   step: { in: { by: StepKind }; out: Moved };
   back: { in: Record<never, never>; out: Moved };
   /** On, event by event, to the next one that is worth a sentence. */

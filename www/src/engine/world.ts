@@ -277,7 +277,11 @@ const HANDLERS: { [K in keyof SimCalls]: (args: SimCalls[K]['in']) => SimCalls[K
   read: (a) => read(world(), a.question),
   resetOutcomes: () => void world().resetOutcomes(),
   decode: (a) => Sim.decode(a.name, a.bytes),
-  check: (a) => ({ ...Sim.check(a.text), warnings: Sim.warnings(a.text) }),
+  check: (a) => ({
+    ...Sim.check(a.text),
+    warnings: Sim.warnings(a.text),
+    unknown: Sim.unknownNames(a.text),
+  }),
   tick: (a) => tick(a.to, a.until),
   begin: () => {
     world().beginStep();

@@ -66,6 +66,10 @@ export function lessonRun(stores: Stores): Run {
     freshSeed: () => session.ask('seed', {}),
     holds: (all) => session.ask('holds', { questions: all.map((one) => JSON.stringify(one)) }),
     trial: (scenario, questions) => session.ask('trial', { scenario, questions }),
+    async unknownNames(scenario) {
+      const { unknown } = await session.ask('check', { text: JSON.stringify(scenario) });
+      return unknown.map(({ path }) => path);
+    },
     changed: () => ui.changed(),
     tell: () => ui.emit('step'),
     aim(goal) {

@@ -99,7 +99,12 @@ export class Door {
     const layout = scenario.guide && ui.chosenLayout;
     const subject = subjectOfOwn(scenario);
     await ui.go({ subject, layout, load: () => begin(this.#app, scenario, subject) });
-    if (told.warnings[0]) ui.say(`Warning: ${told.warnings[0]}.`);
+    const terms =
+      scenario.guide && (await import('./unknown-terms')).unknownTerms(scenario, own.text);
+    const names = [...told.unknown, ...(terms ?? [])];
+    const described = names.map((it) => `${it.path}: found ${it.found}, allowed ${it.allowed}`);
+    const [warning] = [...described, ...told.warnings];
+    if (warning) ui.say(`Warning: ${warning}.`);
   }
 
   /** Opens the editor on a stored draft, or else on the run's text. Returns the draft's id. */

@@ -25,6 +25,8 @@ interface Entry {
 
 export interface Shown {
   mistake: ScenarioError | null;
+  /** The requests, nodes and terms that a valid lesson names, but that do not exist. */
+  unknown: readonly ScenarioError[];
   entries: readonly Entry[];
   now: number;
   /** The results of the `expect` entries that have run, in the order of time. */
@@ -35,7 +37,7 @@ export const tell = StateEffect.define<Partial<Shown>>();
 
 /** What was told last, its places moved along by what was typed since. */
 export const shown = StateField.define<Shown>({
-  create: () => ({ mistake: null, entries: [], now: 0, expects: [] }),
+  create: () => ({ mistake: null, unknown: [], entries: [], now: 0, expects: [] }),
   update(value, { effects, changes, docChanged }) {
     let next = value;
     if (docChanged) {
@@ -45,12 +47,22 @@ export const shown = StateField.define<Shown>({
       ];
       const { mistake } = next;
       const entries = next.entries.map((one) => ({ ...one, place: one.place && moved(one.place) }));
-      next = { ...next, entries, mistake: mistake && { ...mistake, place: moved(mistake.place) } };
+      const unknown = next.unknown.map((one) => ({ ...one, place: moved(one.place) }));
+      next = {
+        ...next,
+        entries,
+        unknown,
+        mistake: mistake && { ...mistake, place: moved(mistake.place) },
+      };
     }
     for (const effect of effects) if (effect.is(tell)) next = { ...next, ...effect.value };
     return next;
   },
 });
+
+/** An invalid text has one error. Only a valid one is checked for unknown names. */
+export const errorsOf = ({ mistake, unknown }: Shown): readonly ScenarioError[] =>
+  mistake ? [mistake] : unknown;
 
 /** Returns each failed `expect` with its place in the text. */
 export function failures({ entries, expects }: Shown): { place: [number, number]; why: string }[] {
@@ -114,9 +126,9 @@ class Beside extends GutterMarker {
 
 /** Lines that were played have a bar, and their sign at the first; the newest ends in *now*. */
 function beside(view: EditorView, from: number, to: number): string {
-  const { mistake, entries, now } = view.state.field(shown);
+  const { entries, now } = view.state.field(shown);
   const isAt = (place: number) => place >= from && place <= to;
-  if (mistake && isAt(mistake.place[0])) return 'mistake';
+  if (errorsOf(view.state.field(shown)).some(({ place }) => isAt(place[0]))) return 'mistake';
   if (failures(view.state.field(shown)).some(({ place }) => isAt(place[0]))) return 'mistake done';
   const past = entries.filter(({ entry }) => entry.at_ms <= now);
   const here = past.find(({ place }) => place && place[0] <= to && place[1] >= from);
@@ -210,16 +222,17 @@ export const mistakes = (repair: () => void) => [
     return Decoration.set(marks, true);
   }),
   EditorView.decorations.compute([shown], (state) => {
-    const { mistake } = state.field(shown);
-    if (!mistake) return Decoration.none;
-    const [from, end] = mistake.place.map((at) => Math.min(at, state.doc.length));
-    const line = state.doc.lineAt(from ?? 0);
-    // Of what goes over many lines the first is enough.
-    const to = Math.min(end ?? 0, line.to);
-    const marks: Range<Decoration>[] = [Decoration.line({ class: 'at' }).range(line.from)];
-    if (from !== undefined && to > from)
-      marks.push(Decoration.mark({ class: 'wrong' }).range(from, to));
-    marks.push(noteBelow(state.doc, line.to, new Below(mistake, repair)));
-    return Decoration.set(marks, true);
+    const all = errorsOf(state.field(shown)).flatMap((mistake) => {
+      const [from, end] = mistake.place.map((at) => Math.min(at, state.doc.length));
+      const line = state.doc.lineAt(from ?? 0);
+      // Of what goes over many lines the first is enough.
+      const to = Math.min(end ?? 0, line.to);
+      const marks: Range<Decoration>[] = [Decoration.line({ class: 'at' }).range(line.from)];
+      if (from !== undefined && to > from)
+        marks.push(Decoration.mark({ class: 'wrong' }).range(from, to));
+      marks.push(noteBelow(state.doc, line.to, new Below(mistake, repair)));
+      return marks;
+    });
+    return Decoration.set(all, true);
   }),
 ];

@@ -19,10 +19,11 @@ import { save } from '../../ui/save';
 import { sign } from '../../ui/sign';
 import { appendEntry, type Entry } from './append';
 import { help } from './help';
-import { coloured, failures, margin, mistakes, type Shown, shown, tell } from './marks';
+import { coloured, errorsOf, failures, margin, mistakes, type Shown, shown, tell } from './marks';
 import { markOf, newOwn, type Own, owned, reviseOwn } from './own';
 import { STARTER } from './starter';
 import { laidOut } from './text';
+import { unknownTerms } from './unknown-terms';
 import styles from './writing.css?inline';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past'>;
@@ -200,7 +201,9 @@ export class Writing {
       } else {
         const source = JSON.parse(told.scenario) as ScenarioJson;
         const entries = (source.script ?? []).map((entry, i) => ({ entry, place: told.lines[i] }));
-        this.#show({ mistake: null, entries });
+        const unknown = [...told.unknown, ...unknownTerms(source, text)];
+        unknown.sort((a, b) => a.place[0] - b.place[0]);
+        this.#show({ mistake: null, unknown, entries });
         await this.#play(told.scenario, source);
       }
       this.#changed();
@@ -255,7 +258,7 @@ export class Writing {
 
   #goTo = (): void => {
     const marks = this.#view.state.field(shown);
-    const [anchor] = (marks.mistake ?? failures(marks)[0])?.place ?? [];
+    const [anchor] = (errorsOf(marks)[0] ?? failures(marks)[0])?.place ?? [];
     if (anchor === undefined) return;
     this.#view.dispatch({ selection: { anchor }, scrollIntoView: true });
     this.#view.focus();
@@ -307,8 +310,14 @@ export class Writing {
   }
 
   #foot(): TemplateResult {
-    const failed = failures(this.#view.state.field(shown)).length;
-    const problem = this.#mistake ? '1 error' : failed && `${count(failed, 'expectation')} failed`;
+    const marks = this.#view.state.field(shown);
+    const failed = failures(marks).length;
+    const problems = [
+      this.#mistake && '1 error',
+      marks.unknown.length && count(marks.unknown.length, 'unknown name'),
+      failed && `${count(failed, 'expectation')} failed`,
+    ];
+    const problem = problems.find(Boolean);
     const state = problem
       ? html`<span>${sign('bad')}${problem}</span><button class="quiet" @click=${this.#goTo}
           >Go to it<kbd>F8</kbd></button>`

@@ -24,7 +24,7 @@ export function question(app: Deps, step: Step): TemplateResult | typeof nothing
     const isBet = bet === i;
     const isTrue = truth === i && i >= 0;
     const state = isTrue ? 'true' : isBet ? 'bet' : isOpen ? '' : 'pale';
-    const isWrong = isBet && truth !== null && !isTrue;
+    const isWrong = isBet && (truth ?? -1) >= 0 && !isTrue;
     const told = isTrue ? (quiz ? ', correct' : ', this happened') : isWrong ? ', your choice' : '';
     return html`<li><button class="choice ${state}" aria-disabled=${!isOpen}
         aria-pressed=${isBet} @click=${() => app.ui.guard(guide.choose(i))}>

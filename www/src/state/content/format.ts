@@ -188,7 +188,7 @@ export function verdictOf(
 ): string {
   if (truth === null || !ask) return '';
   if (truth < 0 && isFaulty)
-    return 'This lesson has an error: its run does not match exactly one choice. Tell its author.';
+    return 'This lesson has an error: its question names an unknown request or node, or its run does not match exactly one choice. Tell its author.';
   if (truth < 0)
     return 'Earlier changes gave this run another outcome than the lesson’s, so there is no verdict.';
   return bet === truth ? ask.right : ask.wrong;

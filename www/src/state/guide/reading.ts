@@ -31,6 +31,8 @@ export interface Run {
   holds(questions: readonly Predicate[]): Promise<boolean[]>;
   /** Runs another scenario unseen, and answers the questions in order. */
   trial(scenario: string, questions: readonly TrialQuestion[]): Promise<unknown[]>;
+  /** Returns the paths at which the guide names a request or a node that does not exist. */
+  unknownNames(scenario: ScenarioJson): Promise<string[]>;
   /** When the goal will be met if nobody acts; null if not soon. */
   foresee(goal: Predicate): Promise<number | null>;
   /** Whether a client is waiting for a reply. */
@@ -76,7 +78,7 @@ export interface Trace {
   ending?: 'shown' | 'skipped';
   /** Set if a jump passed the step before the reader had finished it. */
   isUnread?: boolean;
-  /** Set if a prediction has no single true choice, although the reader has changed nothing. */
+  /** Set if a prediction uses an unknown name, or has no single true choice in an unchanged run. */
   isFaulty?: boolean;
 }
 

@@ -21,3 +21,7 @@ export function revealedBy({ look, ask }: Step, truth: number): Look | null {
 
 /** What makes two runs of one scenario differ before anybody acts. */
 export const ringOf = ({ seed, config }: ScenarioJson): string => JSON.stringify([seed, config]);
+
+/** Whether the field at this path decides which choice of a step's prediction is true. */
+export const decidesVerdict = (path: string, at: number): boolean =>
+  ['ask.choices', 'until'].some((field) => path.startsWith(`guide[${at}].${field}`));
