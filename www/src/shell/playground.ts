@@ -114,6 +114,11 @@ export class DynamoPlayground extends LitElement {
     return this.hasAttribute('page');
   }
 
+  /** The stores of its simulator, once that runs. A handout draws its pictures with them. */
+  get app(): App | undefined {
+    return this.#isBegun ? this.#parts.app : undefined;
+  }
+
   /** What it is to show; the page's own ring where it does not say. */
   protected params(): Params {
     return {};

@@ -11,7 +11,7 @@ test('a handout asks what the lesson asks, and has what happens at its foot', ()
       ask: { question: 'So?', choices: [{ text: 'Yes', when: {} }], right: 'R', wrong: 'It is.' },
     },
   ];
-  const page = handout({ title: '<b>A</b>', guide }, 'http://here/');
+  const page = handout({ title: '<b>A</b>', guide }, 'http://here/', []);
   expect(page).toContain('Is 1 &#60; 2? (§4.6)');
   expect(page).toContain('<li>Yes</li>');
   expect(page).toContain('<p>1: It is.</p>');
@@ -28,7 +28,7 @@ test('a handout has the recap, the table, the terms and the answer to a quiz', (
     { say: 'Two [[vector clock|clocks]].', table, quiz: { question: 'Concurrent?', choices } },
     { say: 'Recap.', recap: ['One.', 'Two.'] },
   ];
-  const [body = '', answers] = handout({ guide }, '').split('<footer>');
+  const [body = '', answers] = handout({ guide }, '', []).split('<footer>');
   for (const part of ['Two clocks.', '<td>D&#60;3</td><td>Lesson 6</td>', '<li>Two.</li>']) {
     expect(body).toContain(part);
   }
@@ -38,16 +38,16 @@ test('a handout has the recap, the table, the terms and the answer to a quiz', (
 });
 
 test.each(LESSONS)(
-  'the handout of lesson $number has every screen, and its answers at the foot',
+  'the handout of lesson $number has every screen before its answers',
   ({ scenario }) => {
-    const [body = '', answers = ''] = handout(scenario, '')
+    const [body = '', answers = ''] = handout(scenario, '', [])
       .replaceAll('&#62;', '>')
       .split('<footer>');
     for (const step of scenario.guide ?? []) {
       const { before = [], after = [], ask, quiz } = step;
-      for (const { say } of [...before, step]) expect(body).toContain(plain(say));
-      for (const { say } of after) expect(ask || quiz ? answers : body).toContain(plain(say));
-      for (const { why = '' } of ask?.choices ?? []) expect(answers).toContain(plain(why));
+      for (const { say } of [...before, step, ...after]) expect(body).toContain(plain(say));
+      for (const { why = '' } of (quiz ?? ask)?.choices ?? [])
+        expect(answers).toContain(plain(why));
     }
   },
 );

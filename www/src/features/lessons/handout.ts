@@ -1,15 +1,28 @@
-/** A lesson to print: its questions to answer by hand, then its terms and the answers. */
+/** A lesson to print: its screens with their pictures, its terms, and on a new sheet the answers. */
 
 import { plain, type Screen, type Step, type Table, withAsk } from '../../state/content/format';
 import { termsIn } from '../../state/content/glossary';
 import type { ScenarioJson } from '../../state/content/scenarios';
+import { screenOf, screensOf } from '../../state/content/screens';
+
+/** The pictures of a step, as SVG. */
+export interface StepPictures {
+  /** By the screen's number. That of a question or a task shows its start. */
+  screens: Record<number, string[]>;
+  /** The end of a question's run, or of a task's solution. */
+  answer?: string[];
+}
 
 const STYLE = `
   @page { margin: 14mm; }
   body { font: 10.5pt/1.35 system-ui, sans-serif; color: #000; max-width: 182mm; margin: auto; }
   h1 { font-size: 16pt; line-height: 1.2; margin: 0 0 2mm; }
   ol { padding-left: 6mm; margin: 4mm 0; }
-  li { margin-bottom: 2.4mm; break-inside: avoid; }
+  li { margin-bottom: 2.4mm; }
+  section { display: flow-root; break-inside: avoid; margin-bottom: 2mm; }
+  figure { float: right; width: 104mm; margin: 0 0 0 4mm; text-align: center; }
+  img { max-width: 100%; zoom: .72; }
+  .stop { border-top: .3mm dashed; font-style: italic; margin: 2mm 0; break-after: avoid; }
   ul { list-style: "☐  "; margin: 1mm 0; padding-left: 6mm; }
   ul li { margin: 0; }
   li p { margin: 0 0 1.2mm; }
@@ -20,7 +33,8 @@ const STYLE = `
   h2 { font-size: 11pt; margin: 3mm 0 1mm; }
   footer p, .terms p { margin: 0 0 1mm; }
   .terms { font-size: 9pt; margin-bottom: 3mm; }
-  footer { border-top: .3mm solid; padding-top: 2mm; font-size: 8pt; }`;
+  footer { break-before: page; break-before: right; }
+  footer figure { width: 84mm; }`;
 
 /** Texts are texts, whatever stands in them. */
 const escaped = (text: string): string =>
@@ -36,50 +50,72 @@ function tableOf({ columns, rows }: Table): string {
   return `<table><tr>${each('th', columns)}</tr>${body.join('')}</table>`;
 }
 
-function screenOf({ say, prompt, paper, table }: Screen): string {
-  const text = escaped(prompt ? `${say} ${prompt}` : say);
-  return `<p>${text}${paper ? ` (§${escaped(paper)})` : ''}</p>${table ? tableOf(table) : ''}`;
+function figureOf(pictures: readonly string[] = [], about: string): string {
+  const images = pictures.map(
+    (svg) => `<img alt="${about}" src="data:image/svg+xml,${encodeURIComponent(svg)}">`,
+  );
+  return images.length > 0 ? `<figure>${images.join('')}</figure>` : '';
 }
 
-/** The screens after a question give its answer away, so they are printed with the answers. */
-function stepOf(step: Step): string {
-  const { before = [], after = [], ask, do: task, recap } = step;
+/** A prompt is left out, because paper has no controls. */
+function textOf({ say, paper, table }: Screen, hasTable: boolean): string {
+  const source = paper ? ` (§${escaped(paper)})` : '';
+  return `<p>${escaped(say)}${source}</p>${table && hasTable ? tableOf(table) : ''}`;
+}
+
+function workOf({ ask, do: task, recap }: Step): string {
   const choices = ask?.choices.map(({ text }) => text) ?? [];
   const parts = [
-    ...[...before, step].map(screenOf),
     recap && `<ul class="recap">${each('li', recap)}</ul>`,
     ask && `<b>${escaped(ask.question)}</b><ul>${each('li', choices)}</ul>`,
-    task && `<div class="do"><b>${escaped(task.task)}</b></div>`,
-    ...(ask ? [] : after.map(screenOf)),
+    task && `<div class="do"><b>${escaped(task.task)}</b> Write down what you would do.</div>`,
   ];
-  return `<li>${parts.filter(Boolean).join('')}</li>`;
+  return parts.filter(Boolean).join('');
 }
 
-function answerOf({ ask, quiz, after = [] }: Step, at: number): string {
+/** A picture or a table is printed once for the screens that share it, and again for a question. */
+function stepOf(step: Step, at: number, pictures?: StepPictures): string {
+  const hasWork = Boolean(step.ask ?? step.do);
+  const sections = screensOf(step).map((number) => {
+    const screen = screenOf(step, number);
+    const own = pictures?.screens[number];
+    const isFirst = number === screensOf(step)[0] || (number === 0 && hasWork);
+    const isNew = isFirst || own?.join() !== pictures?.screens[number - 1]?.join();
+    const hasTable = isFirst || screen.table !== screenOf(step, number - 1).table;
+    const figure = isNew ? figureOf(own, `The picture of step ${at + 1}`) : '';
+    const stop = number === 1 && hasWork ? '<p class="stop">Answer before you read on.</p>' : '';
+    const work = number === 0 ? workOf(step) : '';
+    return `${stop}<section>${figure}${textOf(screen, hasTable)}${work}</section>`;
+  });
+  return `<li>${sections.join('')}</li>`;
+}
+
+function answerOf({ ask, quiz, do: task }: Step, at: number, pictures?: StepPictures): string {
   const right = quiz?.choices.find((choice) => choice.right);
-  const answer = right ? `“${right.text}” ${right.why}` : ask?.wrong;
+  const solution = task && [task.hint, task.done].filter(Boolean).join(' ');
+  const answer = right ? `“${right.text}” ${right.why}` : (ask?.wrong ?? solution);
   if (!answer) return '';
-  const rebuttals = ask?.choices.flatMap(({ text, why }) => (why ? `Not “${text}”: ${why}` : []));
-  return each('p', [`${at + 1}: ${answer}`, ...(rebuttals ?? [])]) + after.map(screenOf).join('');
+  const wrong = (quiz ?? ask)?.choices.filter((choice) => choice !== right && choice.why) ?? [];
+  const rebuttals = wrong.map(({ text, why }) => `Not “${text}”: ${why}`);
+  const figure = figureOf(pictures?.answer, `The end of step ${at + 1}`);
+  return `<section>${figure}${each('p', [`${at + 1}: ${answer}`, ...rebuttals])}</section>`;
 }
 
 /** The page as HTML; `address` is where the lesson can be played. */
-export function handout({ title = '', note = '', guide = [] }: ScenarioJson, address: string) {
+export function handout(
+  { title = '', note = '', guide = [] }: ScenarioJson,
+  address: string,
+  pictures: readonly StepPictures[],
+): string {
   const terms = termsIn(guide).map(
     ({ term, definition }) => `<p><b>${escaped(term)}</b>: ${escaped(definition)}</p>`,
   );
+  const steps = guide.map((step, at) => stepOf(withAsk(step), at, pictures[at]));
+  const answers = guide.map((step, at) => answerOf(step, at, pictures[at])).join('');
   return `<!doctype html><html lang="en"><meta charset="utf-8"><title>${escaped(title)}</title>
-    <style>${STYLE}</style><h1>${escaped(title)}</h1><p>${escaped(note)}</p>
-    <ol>${guide.map(withAsk).map(stepOf).join('')}</ol>
+    <style>${STYLE}</style><h1>${escaped(title)}</h1><p>${escaped(note)} Dynamo is the store of the
+    SOSP 2007 paper; Amazon’s DynamoDB is another system. Run this lesson at ${escaped(address)}</p>
+    <ol>${steps.join('')}</ol>
     ${terms.length ? `<div class="terms"><h2>Terms</h2>${terms.join('')}</div>` : ''}
-    <footer><h2>Answers</h2>${guide.map(answerOf).join('')}Dynamo is the store of the SOSP 2007 paper;
-    Amazon’s DynamoDB is another system. Run this lesson at ${escaped(address)}</footer></html>`;
-}
-
-/** Opens it in a tab of its own, ready to print. */
-export function openHandout(scenario: ScenarioJson): void {
-  const page = handout(scenario, location.origin + location.pathname);
-  const url = URL.createObjectURL(new Blob([page], { type: 'text/html' }));
-  const tab = window.open(url);
-  tab?.addEventListener('load', () => tab.print());
+    ${answers && `<footer><h2>Answers</h2>${answers}</footer>`}</html>`;
 }

@@ -10,7 +10,7 @@ import { splitTitle } from '../../state/content/scenarios';
 import { OWN } from '../../state/content/subject';
 // A visitor's first kill must not wait for a download while the step plays on.
 import '../../state/detour';
-import { adjacentStop, currentPart } from '../../state/lecture';
+import { adjacentStop, currentPart, routeOf } from '../../state/lecture';
 import { bookmarkLecture } from '../../state/lecture-bookmark';
 import { slideOfLecture } from '../../state/lecture-place';
 import { TO_SHOP } from '../../state/place';
@@ -28,6 +28,7 @@ import { lectureSlide } from './lecture-slides';
 import styles from './lesson.css?inline';
 import { type Deps, taskButtons } from './panel';
 import phoneStyles from './phone.css?inline';
+import { printButton } from './print-button';
 import { progressBar } from './progress-bar';
 import { question } from './question';
 import { task } from './task';
@@ -152,7 +153,6 @@ function offers(app: Deps): TemplateResult | typeof nothing {
 /** When presenting, it appears only on hover or keyboard focus. */
 function head(app: Deps, where: string): TemplateResult {
   const { guide } = app;
-  const print = async () => (await import('./handout')).openHandout(guide.scenario);
   const present = (event: Event) => {
     // Or Space, which goes on, would press it again.
     (event.currentTarget as HTMLElement).closest<HTMLElement>('.guide')?.focus();
@@ -163,7 +163,7 @@ function head(app: Deps, where: string): TemplateResult {
   const lead = app.ui.room ? nothing : html`<button class="link" @click=${teach}>Class</button>`;
   const others = guide.isPresented
     ? html`<button class="link" @click=${() => app.speaker.open()}>Speaker’s window</button>`
-    : html`<button class="link" @click=${() => app.ui.guard(print())}>Print</button>
+    : html`${printButton(app)}
       <button class="link" @click=${close}>Close</button>`;
   return html`<div class="lhead"><span>${where}</span>
     <button class="link" @click=${present}
@@ -220,7 +220,7 @@ function buttons(app: Deps, step: Step): TemplateResult {
     .style=${wait_ms ? `--wait:${wait_ms}ms` : ''} aria-disabled=${phase === 'asked' && !ui.room}
     @click=${press}>${label}</button>`;
   return html`<button class="btn" ?disabled=${!adjacentStop(app, -1)}
-      @click=${() => ui.guard(guide.back())}>Back</button>
+      @click=${() => ui.guard(guide.back(routeOf(app)))}>Back</button>
     ${again ? button(again, () => (isAgain ? guide.tryFresh() : guide.again())) : nothing}
     ${phase === 'task' ? taskButtons(app, 'btn') : next}`;
 }
