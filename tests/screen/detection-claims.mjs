@@ -8,7 +8,8 @@
 //   wasSent(b)           whether the coordinator has sent the latest write to b
 //   hasGossiped(a, b)    whether a has begun an exchange with b within the last round or two
 //   hasClientWaited      whether the latest write was acknowledged only after a replica's timeout
-//   hasHint(a, b), hasDelivered(a, b), isWritten(a), coordinator, limit_ms
+//   quorum               the nodes in the picture's W box
+//   hasHint(a, b), hasDelivered(a, b), coordinator, limit_ms
 
 const namesIn = (list) => list.split(/, | and /);
 const same = (one, other) => [...one].sort().join() === [...other].sort().join();
@@ -34,8 +35,7 @@ const wasTold = (witness, holder, owner, word, from) =>
   witness.told(holder, owner)?.word === word &&
   witness.told(holder, owner).from === from;
 const isOnWay = (witness, holder, owner, verb) =>
-  (/ for (\w+)/.exec(verb)?.[1] ?? owner) === owner &&
-  (verb.includes('left') ? witness.hasDelivered(holder, owner) : witness.hasHint(holder, owner));
+  (/ for (\w+)/.exec(verb)?.[1] ?? owner) === owner && witness.hasHint(holder, owner);
 
 const L = '((?:\\w+, )*(?:\\w+ and )?\\w+)';
 /** Each sentence, or its first clause, with the test of what it says. */
@@ -86,27 +86,30 @@ const RULES = [
     `^(\\w+) did not suspect ${L} yet, so only (?:\\2’s copy|their copies) waited for a timeout`,
     (witness, ...rest) => tries(witness, ...rest) && !witness.hasClientWaited,
   ],
-  [`^${L} ha(?:s|ve) the write too`, (witness, list) => namesIn(list).every(witness.isWritten)],
+  [
+    `^${L} acknowledged the write first \\(W = (\\d+)\\)`,
+    (witness, list, w) => namesIn(list).length === Number(w) && same(namesIn(list), witness.quorum),
+  ],
   [
     /^(\w+) still suspects (\w+), so its hint waits\.$/,
     (witness, holder, owner) => witness.suspicion(holder, owner) && witness.hasHint(holder, owner),
   ],
   [
-    /^(\w+)( can deliver its hint(?: for \w+)?, because|’s hint(?: for \w+)? left after) (\w+) answered \1’s probe\.$/,
+    /^(\w+)( can deliver its hint(?: for \w+)?, because) (\w+) answered \1’s probe\.$/,
     (witness, holder, verb, owner) =>
       wasTold(witness, holder, owner, 'probe', owner) && isOnWay(witness, holder, owner, verb),
   ],
   [
-    /^(\w+)( can deliver its hint(?: for \w+)?, because|’s hint(?: for \w+)? left after) (?:a )?(gossip|greeting) from (\w+) told \1 that (\w+) was back\.$/,
+    /^(\w+)( can deliver its hint(?: for \w+)?, because) (?:a )?(gossip|greeting) from (\w+) told \1 that (\w+) was back\.$/,
     (witness, holder, verb, word, from, owner) =>
       wasTold(witness, holder, owner, word, from) && isOnWay(witness, holder, owner, verb),
   ],
   [
-    /^(\w+) (does|did) not suspect (\w+), so it sen(?:ds|t) its hint on a timer that fires every second\.$/,
-    (witness, holder, verb, owner) =>
+    /^(\w+) does not suspect (\w+), so it sends its hint on a timer that fires every second\.$/,
+    (witness, holder, owner) =>
       !witness.suspicion(holder, owner) &&
       !witness.told(holder, owner) &&
-      isOnWay(witness, holder, owner, verb === 'did' ? 'left' : ''),
+      witness.hasHint(holder, owner),
   ],
   [
     `^(\\w+) is back, but ${L} ha(?:s|ve) not heard that yet, and still suspects? it\\.$`,

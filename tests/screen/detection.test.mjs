@@ -12,7 +12,7 @@ import { legsOf } from '../../www/src/state/course';
 import { marksOf } from '../../www/src/ui/ring/detection-marks';
 import { replicaLabels } from '../../www/src/ui/ring/labels';
 import { falseMark, falseSentence } from './detection-claims.mjs';
-import { textOf } from './screen.mjs';
+import { quorumBoxOf, textOf } from './screen.mjs';
 import { Simulation } from './simulation.mjs';
 
 initSync({
@@ -92,7 +92,6 @@ function witnessOf(sim, log, now, replicaTimeout_ms) {
           it.peer === index(owner) &&
           it.at_ms >= returnedAt(owner),
       ),
-    isWritten: (name) => nodes[name].keys[CART]?.some(({ value }) => value === write.value),
   };
 }
 
@@ -145,6 +144,7 @@ class Visitor {
     sim.monitorHealth();
     sim.seek(now);
     const witness = witnessOf(sim, sim.events(0, 1e6), now, run.settings.replica_timeout_ms);
+    witness.quorum = quorumBoxOf(run);
     const followed = this.ahead.detection.followed.map(({ name }) => name);
     const context = `at ${now} ms of ${JSON.stringify(JSON.parse(run.kept).script)}: ${caption}`;
     expect(falseSentence(witness, caption), context).toBeUndefined();
@@ -258,8 +258,14 @@ test('six presses tell of gossip, a suspicion, a timeout, and what lets each hin
     }),
   );
   expect([...new Set(leaving)].sort()).toEqual(['D to C', 'E to B']);
-  expect(one.caption).toMatch(
-    /D’s hint left after .* E did not suspect B, so it sent its hint on a timer that fires every second\.$/,
+  for (const { caption, hints } of one.frames) {
+    for (const { holder } of hints)
+      expect(caption).toMatch(
+        new RegExp(`${holder} (can deliver its hint, because|does not suspect)`),
+      );
+  }
+  expect(one.caption).toBe(
+    'That was hinted handoff: the hints went home, and every replica has caught up.',
   );
   expect(one.run.settings.handoff_interval_ms).toBe(1_000);
   expect(one.marks.deliveries).toHaveLength(1);

@@ -9,6 +9,7 @@ import { messagesIn } from '../stack/network.mjs';
 import { loadModule } from '../stack/world.mjs';
 import { falseMark, falseSentence } from './detection-claims.mjs';
 import { caption, finish, holdersOf, pauseAfter } from './held.mjs';
+import { quorumBoxOf } from './screen.mjs';
 import { settingsOf, withVisit } from './visit.mjs';
 
 beforeAll(loadModule);
@@ -74,6 +75,11 @@ class Watcher {
           .flatMap(named)
           .filter(({ to }) => to === receiver.name),
       );
+  }
+
+  /** All that has been said since the latest press. */
+  get captions() {
+    return [...new Set(this.frames.map(({ text }) => text))].join('\n');
   }
 
   get marks() {
@@ -151,7 +157,7 @@ class Watcher {
       hasGossiped: (from, to) => has(sent, 'digest', from, to, scheduler.now - LAG_MS),
       hasHint: hadHint,
       hasDelivered: (holder, owner) => has(arrived, 'handoff', holder, owner, 0),
-      isWritten: (name) => holdersOf(one, write.value).includes(name),
+      quorum: quorumBoxOf(one.ring.run),
     };
   }
 
@@ -235,7 +241,8 @@ test.each(HOSTS)('a visitor of %ss waits for the suspicions', (hosts) =>
     );
     expect(watcher.marks.arrows).toEqual([{ from: 'A', to: 'B', word: 'timeout' }]);
     await watcher.press('Restart both', 'Add a node');
-    await watcher.until(() => /D’s hint left after a greeting from C told D/.test(caption(one)));
+    await watcher.until(() => /went home, and every replica has caught up/.test(caption(one)));
+    expect(watcher.captions).toContain('D can deliver its hint, because a greeting from C told D');
     expect(watcher.suspicions).toBe('');
     await watcher.until(() => one.ring.reports.isQuiet);
   }),
@@ -260,7 +267,7 @@ test.each(HOSTS)(
     }),
 );
 
-test('the last caption tells of a hint for each replica, and says which of its hints a node sent', () =>
+test('a caption tells of a hint for each replica, and says which of its hints a node sends', () =>
   withWatcher('worker', async (watcher, one) => {
     await watcher.press('Add eggs', 'Kill B too');
     await watcher.press('Kill B too', 'Add jam');
@@ -269,8 +276,13 @@ test('the last caption tells of a hint for each replica, and says which of its h
     await watcher.press('Restart both', 'Add a node');
     await watcher.until(() => one.ring.reports.isQuiet);
     expect([...watcher.hints]).toEqual(expect.arrayContaining(['D for B', 'D for C']));
-    expect(caption(one)).toContain('D’s hint for B left after a greeting from B told D');
-    expect(caption(one)).toContain('D’s hint for C left after a greeting from C told D');
+    for (const owner of 'BC') {
+      expect(watcher.captions).toMatch(
+        new RegExp(
+          `D can deliver its hint( for ${owner})?, because a greeting from ${owner} told D`,
+        ),
+      );
+    }
   }));
 
 test('ages stand still during a hold, and do not count it afterwards', () =>

@@ -2,6 +2,7 @@
 
 import { labelOf } from '../../www/src/narrator/first-words';
 import { sentenceOf } from '../../www/src/narrator/sentences';
+import { quorumOf } from '../../www/src/ui/ring/focus';
 import { clientStatements, copyStatements } from '../../www/src/ui/ring/label-statements';
 import { clientLabels, replicaLabels } from '../../www/src/ui/ring/labels';
 import { lostWrite } from '../../www/src/ui/ring/losses';
@@ -80,4 +81,10 @@ export function cardsOn(run) {
 /** Picks one of the entries `[weight, value]`. */
 export function weighted(rng, entries) {
   return rng.pick(entries.flatMap(([weight, value]) => Array(weight).fill(value)));
+}
+
+/** Returns the nodes in the R or W box of the latest request. */
+export function quorumBoxOf(run) {
+  const [op] = run.snap.ops;
+  return op ? quorumOf(run, op).replies.map(({ name }) => name) : [];
 }

@@ -181,12 +181,10 @@ export class Live {
     await this.press('Restart both');
     const cart = `${both}, jam`;
     await expect(this.caption).toContainText(
-      /hinted handoff.*: every replica has caught up/i,
+      /hinted handoff.*: .*every replica has caught up/i,
       SLOW,
     );
     await this.expectCopies({ [first]: cart, [second]: cart, [victim]: cart });
-    if (awaitsSuspicions)
-      await expect(this.caption).toContainText(/’s hint (for \w+ )?left after/, SLOW);
     await expect(this.page.locator('.detection .suspicion')).toHaveCount(0, SLOW);
     await check('handoff');
     return replicas;

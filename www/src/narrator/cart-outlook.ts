@@ -141,6 +141,16 @@ export class CartOutlook {
     }
   };
 
+  /** Passes the remaining steps unseen, unless another move or another run comes first. */
+  async skip(goTo: (ms: number) => Promise<void>): Promise<void> {
+    const { run } = this.app;
+    const script = run.kept;
+    for (let beat = await this.nextBeat(); beat && run.kept === script; ) {
+      await goTo(beat.to_ms);
+      beat = run.kept === script ? await this.nextBeat() : null;
+    }
+  }
+
   #start(): Look {
     const { run, session } = this.app;
     // Both looks would use the same replay.

@@ -70,9 +70,3 @@ export function dueHint(reason: HintReason): string {
     ? `${holder} can deliver ${hint}, because ${newsOf(reason)}.`
     : `${holder} does not suspect ${owner}, so it sends its hint on a timer that fires every second.`;
 }
-
-/** Says what let a hint leave. */
-export const deliveredHint = (reason: HintReason): string =>
-  reason.is === 'told'
-    ? `${markNode(reason.holder)}’s hint${reason.hasOthers ? ` for ${markNode(reason.owner)}` : ''} left after ${newsOf(reason)}.`
-    : `${markNode(reason.holder)} did not suspect ${markNode(reason.owner)}, so it sent its hint on a timer that fires every second.`;

@@ -42,7 +42,7 @@ function explained(statement: Statement, cart: Cart, detection: Detection): Stat
       return { ...statement, reasons: reasonsOf(due, detection) };
     }
     case 'handed-off':
-      return { ...statement, reasons: pastReasonsOf(detection) };
+      return { ...statement, hints: detection.followed.flatMap((it) => it.deliveredBy).length };
     case 'settling':
       return returning(detection);
     default:
@@ -166,20 +166,6 @@ const withOthers = (reason: HintReason, hints: readonly Hint[]): HintReason => (
   ...reason,
   hasOthers: hints.filter(({ holder }) => holder === reason.holder).length > 1,
 });
-
-/** Each owner gets a reason before any gets a second. */
-function pastReasonsOf(detection: Detection): HintReason[] {
-  const delivered = detection.followed.flatMap(({ name, deliveredBy }) =>
-    deliveredBy.map((holder) => ({ holder, owner: name })),
-  );
-  const reasons = delivered
-    .flatMap((hint) => reasonOf(hint, detection) ?? [])
-    .filter(({ is }) => is !== 'suspected');
-  const firsts = reasons.filter((one) => one === reasons.find(({ owner }) => owner === one.owner));
-  return [...new Set([...firsts, ...reasons])]
-    .slice(0, REASONS_MAX)
-    .map((reason) => withOthers(reason, delivered));
-}
 
 /** Tells of a node that is back, while the news of that spreads. */
 export function returning({ followed }: Detection): Statement | undefined {

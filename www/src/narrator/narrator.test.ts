@@ -93,7 +93,7 @@ test('the sloppy quorum is named where a majority would refuse', async () => {
   const { follow, caption } = await firstMinute();
   const after = (presses: number) => follow(presses).then(caption);
   expect([await after(3), await after(1), await after(1)]).toEqual([
-    'A and B acknowledged the write: 2 of 3 replicas, a majority. D stores a hinted replica until C recovers.',
+    'A and B acknowledged the write first (W = 2). D stores a hinted replica until C recovers.',
     'With only 1 of 3 replicas up, a majority quorum would refuse a write. Can Ann still add to her cart?',
     expect.stringMatching(
       /^A majority quorum would have refused this write\. .* sloppy .* fallback node [DE] toward W = 2\.$/,
@@ -103,15 +103,15 @@ test('the sloppy quorum is named where a majority would refuse', async () => {
 
 test.each([
   [{}, 'A', /^A is down/, /^B and C acknowledged/, 'Kill C too'],
-  [{}, 'CEF', /^C is down/, /a majority\. D stores/, 'Kill B too'],
+  [{}, 'CEF', /^C is down/, /first \(W = 2\)\. D stores/, 'Kill B too'],
   [{}, 'ABC', /^With no replica up/, /fallback nodes . and . toward/, 'Restart all 3'],
   [{}, 'BCEF', /^With only 1 of 3/, /fallback node D toward/, 'Restart both'],
-  [{ quorum: 'strict' }, 'C', /^C is down/, /a majority\. D stores/, 'Restart C'],
+  [{ quorum: 'strict' }, 'C', /^C is down/, /first \(W = 2\)\. D stores/, 'Restart C'],
   [{ quorum: 'strict' }, 'BC', /^B and C are down/, /timed out|failed/, 'Restart B'],
   [{ w: 3 }, 'C', /^With only 2 of 3 replicas up, a strict/, /^A strict .* W = 3/, 'Restart C'],
-  [{ n: 2, r: 1, w: 1 }, 'B', /^B is down/, /1 of 2 replicas\. C/, 'Restart B'],
-  [{ n: 4 }, 'C', /^C is down/, /3 of 4 replicas, a majority/, 'Restart C'],
-  [{ n: 4 }, 'BC', /^B and C are down/, /2 of 4 replicas\./, 'Restart both'],
+  [{ n: 2, r: 1, w: 1 }, 'B', /^B is down/, /first \(W = 1\)\. C/, 'Restart B'],
+  [{ n: 4 }, 'C', /^C is down/, /first \(W = 2\)/, 'Restart C'],
+  [{ n: 4 }, 'BC', /^B and C are down/, /first \(W = 2\)/, 'Restart both'],
 ])('a write with %o while %s are down', async (settings, killed, before, after, label) => {
   const { act, follow, caption } = await firstMinute(settings);
   await follow(1);

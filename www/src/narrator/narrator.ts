@@ -8,6 +8,7 @@ import type { Hint } from '../account/copies';
 import type { Facts } from '../account/facts';
 import type { Snapshot } from '../engine/protocol';
 import type { OpView } from '../engine/types';
+import { countedAnswersOf } from '../state/acknowledgements';
 import { CART } from '../state/content/scenarios';
 import { isAtRest, type Outlook } from '../state/outlook/outlook';
 import { strictQuorumName } from '../state/quorum-name';
@@ -199,7 +200,7 @@ class Story {
   /** Running nodes store these hints for nodes that are down. */
   #hinted(hints: Hint[]): Narration {
     const [cart, shortage] = [this.#cart, this.#shortage()];
-    const { n, w } = cart.snap.ring;
+    const { w } = cart.snap.ring;
     const owners = hints.map(({ owner }) => owner);
     const restart = this.#restartAll([...owners, ...this.#absent]) ?? this.#next();
     const write = cart.shown.find(({ kind }) => kind !== 'get');
@@ -226,9 +227,12 @@ class Story {
     const nodes = cart.replicas.filter(
       (name) => cart.isUp(name) && answers.some(({ node }) => node === name),
     );
-    if (nodes.length < w) return { statement: this.account(cart.lastWrite), action: restart };
+    if (!write || nodes.length < w)
+      return { statement: this.account(cart.lastWrite), action: restart };
+    const isSloppy = cart.snap.ring.quorum === 'sloppy';
+    const quorum = countedAnswersOf(write, isSloppy).map(({ node }) => node);
     return {
-      statement: { is: 'enough-replicas', hints, nodes, n },
+      statement: { is: 'enough-replicas', hints, quorum },
       action: this.#secondKill() ?? restart,
     };
   }

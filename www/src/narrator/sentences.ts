@@ -102,14 +102,11 @@ const SENTENCES: Sentences = {
   suspected: (one) => `${one.hasLostDisk ? `${failureOf(one)}. ` : ''}${detection.suspected(one)}`,
   returning: detection.returning,
   paused: ({ nodes }) => `${withVerb(nodes, 'is', 'are')} paused.`,
-  'enough-replicas': ({ hints, nodes, n, route }) => {
-    const isMajority = 2 * nodes.length > n;
-    const share = `${nodes.length} of ${n} replicas`;
-    if (!route)
-      return `${nodeList(nodes)} acknowledged the write: ${share}${isMajority ? ', a majority' : ''}. ${hinted(hints)}`;
+  'enough-replicas': ({ hints, quorum, route }) => {
+    const saved = `${nodeList(quorum)} acknowledged the write first (${quorumOf('put', quorum.length)}).`;
+    if (!route) return `${saved} ${hinted(hints)}`;
     const keeps = withVerb(holdersOf(hints), 'stores a hinted replica', 'store hinted replicas');
-    const stores = withVerb(nodes, 'has', 'have');
-    return `${detection.routed(route)}. ${keeps} instead. ${stores} the write too: ${isMajority ? 'a majority of the replicas' : share}.`;
+    return `${detection.routed(route)}. ${keeps} instead. ${saved}`;
   },
   sloppy: ({ fallbacks, w, shortage, route }) => {
     const nodes = `fallback ${fallbacks[1] ? 'nodes' : 'node'} ${nodeList(fallbacks)}`;
@@ -121,12 +118,11 @@ const SENTENCES: Sentences = {
   handoff: ({ holder, owner, reasons = [] }) =>
     reasons.map(detection.dueHint).join(' ') ||
     `${markNode(holder)} has a hinted replica to deliver to ${markNode(owner)}.`,
-  'handed-off': ({ reasons = [], repaired }) => {
+  'handed-off': ({ hints, repaired }) => {
     // After the sentence about another repair, "that" would mean the repair.
     const opening = repaired ? 'Hinted handoff has ended too' : 'That was hinted handoff';
-    return reasons.length > 0
-      ? `${opening}: every replica has caught up. ${reasons.map(detection.deliveredHint).join(' ')}`
-      : `${opening}: every replica has caught up, and Ann never had to wait for that.`;
+    const delivery = hints ? `the ${hints > 1 ? 'hints' : 'hint'} went home, and ` : '';
+    return `${opening}: ${delivery}every replica has caught up.`;
   },
   coordinating: ({ node, kind, need, route }) =>
     route

@@ -50,7 +50,7 @@ export type HintReason = Hint &
     | { is: 'suspected' | 'unsuspected' }
     | { is: 'told'; means: 'gossip' | 'probe' | 'greeting'; from: string }
   ) & {
-    /** Set if the holder has delivered hints to several nodes. */
+    /** Set if the holder has hints for several nodes. */
     hasOthers?: boolean;
   };
 
@@ -86,12 +86,13 @@ export type CartStatement =
   /** The node runs again, and these nodes still suspect it. */
   | { is: 'returning'; node: string; suspecters: string[] }
   | { is: 'paused'; nodes: string[] }
-  /** The holders run, and the owners are down. `nodes`, enough for W, acknowledged the last write. */
-  | { is: 'enough-replicas'; hints: Hint[]; nodes: string[]; n: number; route?: Route }
+  /** The holders run, and the owners are down. `quorum` were the first W to acknowledge the last write. */
+  | { is: 'enough-replicas'; hints: Hint[]; quorum: string[]; route?: Route }
   /** The last write has succeeded only because these fallback nodes counted toward W. */
   | { is: 'sloppy'; fallbacks: string[]; w: number; shortage: Shortage; route?: Route }
   | ({ is: 'handoff'; reasons?: HintReason[] } & Hint)
-  | { is: 'handed-off'; reasons?: HintReason[] }
+  /** `hints` is how many were delivered, if the record tells. */
+  | { is: 'handed-off'; hints?: number }
   | { is: 'coordinating'; node: string; kind: OpKind; need: number; route?: Route }
   | { is: 'coordinator-down'; node: string }
   | { is: 'coordinator-restarted'; node: string }

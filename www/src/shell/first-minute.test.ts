@@ -29,7 +29,7 @@ async function withMilk() {
   await vi.dynamicImportSettled();
   minute.next();
   await offers(/Kill C$/);
-  return { app, offers };
+  return { app, minute, offers };
 }
 
 test.each([
@@ -57,4 +57,18 @@ test.each([
   await vi.waitFor(() => expect(app.playback.player.playing).toBe(true), SOON);
   await app.actions.act(command);
   await offers(offer);
+});
+
+test('the clicker skips whatever plays, and the last caption is one plain sentence', async () => {
+  const { app, minute, offers } = await withMilk();
+  vi.stubGlobal('dynamoAnimations', 'hold');
+  for (const label of ['Add eggs', 'Kill B too', 'Add jam', 'Restart both', 'Take the course']) {
+    const offer = new RegExp(`${label}$`);
+    const isPlaying = () => app.playback.player.playing;
+    minute.next();
+    await vi.waitUntil(() => isPlaying() || offer.test(textOf(minute.template())), SOON);
+    if (isPlaying()) minute.next();
+    await offers(offer);
+  }
+  await offers(/^That was hinted handoff: the hints went home, and every replica has caught up\./);
 });

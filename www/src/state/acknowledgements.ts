@@ -14,3 +14,11 @@ export function acknowledgementsOf(op: OpView): Answer[] {
   const isForwarded = kind !== 'get' && coordinator !== op.via;
   return isForwarded && own > 0 ? answers.slice(own) : answers;
 }
+
+/** Returns the responses that fill the request's R or W. Only a sloppy quorum counts fallback nodes. */
+export function countedAnswersOf(op: OpView, isSloppy: boolean): Answer[] {
+  const deadline = op.outcome === 'ok' ? Infinity : op.started_ms + (op.latency_ms ?? Infinity);
+  return acknowledgementsOf(op)
+    .filter(({ stands_in_for, at_ms }) => (isSloppy || !stands_in_for) && at_ms <= deadline)
+    .slice(0, op.need);
+}

@@ -61,7 +61,7 @@ export interface BoardClock {
   play(): void;
   /** Lets the messages in flight arrive, and leaves the clock paused. Absent if they cannot be held. */
   readonly nextHop?: () => Promise<void>;
-  /** Goes to the end of a wait that is sped up. */
+  /** Goes to the end of a wait that is sped up, or of a held request. */
   skip?(): Promise<void>;
 }
 

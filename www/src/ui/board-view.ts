@@ -14,6 +14,8 @@ export interface Guidance {
   beside: unknown;
   /** Whether the main button pauses, or a question leaves no room for Pause. */
   replacesPause: boolean;
+  /** Whether a guided step is playing, which Skip would end. */
+  offersSkip: boolean;
   /** Whether the button that ends the faults is shown, if it has this label. */
   offersRemedy(label: string | undefined): boolean;
 }

@@ -34,7 +34,7 @@ const LOADING = 'The simulator is still loading. Your action will run when it is
 
 export class FirstMinute {
   #start: Start = 'on-command';
-  /** Set until the engine has taken the main button's commands. */
+  /** Set until the engine has taken the main button's commands, or a skip has ended. */
   #sending: Promise<void> | undefined;
   #hasQueued = false;
   readonly #ahead: LookAhead;
@@ -75,11 +75,10 @@ export class FirstMinute {
     });
   }
 
-  /** Does what the main button offers. A clicker never waits, so it skips a passage that is playing. */
+  /** Does what the main button offers. A clicker never waits, so it skips what is playing. */
   next = (): void => {
-    if (this.#sending) return;
-    if (!this.app.playback.beats.isGoing) this.#perform(this.#narration?.action);
-    else this.#skip();
+    if (this.#isPlaying) this.#skip();
+    else this.#perform(this.#narration?.action);
   };
 
   /** Pauses what is playing, or continues what was paused. */
@@ -106,16 +105,19 @@ export class FirstMinute {
     const main = mainButton(isBusy ? { pause: this.toggle } : { label, act: this.next });
     const isOver = action?.do === 'start-lessons' && !isBusy;
     const hasMain = (isBusy || label) && !(isOver && ui.excerpt);
-    const skip = html`<button class="quiet skip" @click=${this.#onSkip}>Skip</button>`;
-    const waysBack = isBusy || action?.do === 'continue' ? [] : this.#waysBack(narration);
+    const isUnderWay = isBusy || action?.do === 'continue';
+    const ways = isOver ? [this.#whatIf(), hasMain ? this.#places() : nothing] : [];
+    if (!isUnderWay) ways.unshift(...this.#waysBack(narration));
+    // An absent button keeps its room, so that no other one moves under a late tap.
     return html`${isBusy ? this.#speedNote() : nothing}<p class="caption" data-announce data-testid="caption"
       ><span>${withDiscs(run, tied(caption))}</span></p>
-      <div class="buttons ${(isOver && hasMain) || waysBack.length > 1 ? 'paths' : ''}">
-        ${statement.is === 'gossiping' ? skip : nothing}
-        ${run.acted ? html`<button class="quiet" @click=${again}>Start over</button>` : nothing}
-        ${waysBack} ${isOver ? this.#whatIf() : nothing}
-        ${isOver && hasMain ? [this.#realNodes(), this.#article()] : nothing} ${hasMain ? main : nothing}
-        ${isOver && hasMain ? [this.#explore(), this.#whiteboard()] : nothing}
+      ${ways.length > 0 ? html`<div class="paths">${ways}</div>` : nothing}
+      ${isOver && hasMain ? this.#whiteboard() : nothing}
+      <div class="buttons">
+        <button class="quiet ${run.acted ? '' : 'absent'}" @click=${again}>Start over</button>
+        <button class="quiet skip ${isUnderWay && !isLoading ? '' : 'absent'}"
+          @click=${this.#onSkip}>Skip</button>
+        ${hasMain ? main : nothing}
       </div>`;
   }
 
@@ -184,29 +186,23 @@ export class FirstMinute {
       this.#send(later.killDuringWrite(this.app, node));
       this.app.ui.changed();
     };
-    return html`<button class="btn" @click=${start}>What if ${node} dies during a write?</button>`;
+    return html`<button class="link" @click=${start}>What if ${node} dies during a write?</button>`;
   }
 
   #whiteboard(): TemplateResult | typeof nothing {
     const later = this.#ahead.loaded?.later;
     if (!later) return nothing;
     const open = (): void => this.app.ui.guard(later.continueFirstMinute(this.app));
-    return html`<button class="go" @click=${open}>The whiteboard</button>`;
+    return html`<button class="btn to-board" @click=${open}>The whiteboard</button>`;
   }
 
-  #realNodes(): TemplateResult | typeof nothing {
-    const { isWhole, room } = this.app.ui;
-    return isWhole && !room ? placeLink(this.host, 'live', 'Try it on real nodes', 'go') : nothing;
-  }
-
-  /** It is shown only where the header has no room for its own link to the article. */
-  #article(): TemplateResult | typeof nothing {
-    if (!hasManual(this.app.ui)) return nothing;
-    return html`<a class="go to-article" href=${ARTICLE}>${ARTICLE_TITLE}</a>`;
-  }
-
-  #explore(): TemplateResult {
-    return html`<button class="go" @click=${this.app.ui.link(TO_SHOP)}>Explore a shop</button>`;
+  /** The article is shown only where the header has no room for its own link to it. */
+  #places(): TemplateResult {
+    const { ui } = this.app;
+    const hasRealNodes = ui.isWhole && !ui.room;
+    return html`${hasRealNodes ? placeLink(this.host, 'live', 'Try it on real nodes', 'link') : nothing}
+      <button class="link" @click=${ui.link(TO_SHOP)}>Explore a shop</button>
+      ${hasManual(ui) ? html`<a class="link to-article" href=${ARTICLE}>${ARTICLE_TITLE}</a>` : nothing}`;
   }
 
   #perform(action: Action | undefined): void {
@@ -224,10 +220,21 @@ export class FirstMinute {
     this.#skip();
   };
 
+  /** Goes to where playing would have ended. Before the download has ended, it skips one step. */
   #skip(): void {
     const { ui, playback } = this.app;
-    const passage = this.#ahead.loaded?.outlook.passage;
-    if (passage) ui.guard(playback.hold().then(() => playback.goTo(passage.to_ms)));
+    const outlook = this.#ahead.loaded?.outlook;
+    if (!outlook) {
+      if (playback.beats.isPlaying) ui.guard(playback.beats.next());
+      return;
+    }
+    const skip = async (): Promise<void> => {
+      this.#start = 'on-command';
+      await playback.hold();
+      await outlook.skip((ms) => playback.goTo(ms));
+    };
+    this.#send(Promise.resolve(this.#sending).then(skip));
+    ui.changed();
   }
 
   #play(): void {
@@ -246,9 +253,10 @@ export class FirstMinute {
 
   #send(commands: Promise<void>): void {
     const { ui } = this.app;
-    this.#sending = commands.catch(ui.say).then(() => {
-      this.#sending = undefined;
+    const sending = commands.catch(ui.say).then(() => {
+      if (this.#sending === sending) this.#sending = undefined;
       ui.changed();
     });
+    this.#sending = sending;
   }
 }

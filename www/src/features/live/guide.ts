@@ -110,6 +110,7 @@ export class Guide {
       beside,
       main: pause ?? (action || isWaiting ? mainButton(offer) : nothing),
       replacesPause: Boolean(pause ?? question),
+      offersSkip: pause !== undefined,
       offersRemedy: (label) => !question && commands.removing.size === 0 && label !== offer.label,
     };
   }

@@ -61,6 +61,14 @@ export class HoldControls implements BoardClock {
 
   play = (): void => this.#setPaused(false);
 
+  async skip(): Promise<void> {
+    const { holding, replay, key } = this.ring;
+    this.play();
+    if (holding) holding.skip();
+    else replay.skipTo(key);
+    this.ring.update();
+  }
+
   /** Returns the main button of the guided steps, while a held request or a recording plays. */
   button(): TemplateResult | undefined {
     if (!this.#isPlaying) return undefined;
@@ -69,7 +77,8 @@ export class HoldControls implements BoardClock {
   }
 
   clicker(): Clicker | undefined {
-    return this.#isPlaying ? { next: this.play } : undefined;
+    if (!this.#isPlaying) return undefined;
+    return { next: this.#isPaused ? this.play : () => void this.skip() };
   }
 
   get #isPlaying(): boolean {

@@ -140,7 +140,7 @@ export function footer(board: Board, guidance?: Guidance): TemplateResult {
       ><span>${withDiscs(run, tied(guidance?.caption ?? board.sentence))}</span></p>
     <div class="board-time" role="group" aria-label="Time">
       <p class="board-pace"><span>${paceText(clock)}</span>
-        ${clock.pace.is === 'sped-up' && clock.skip ? skip : nothing}</p>
+        ${(clock.pace.is === 'sped-up' || guidance?.offersSkip) && clock.skip ? skip : nothing}</p>
       <div class="board-row">${guidance?.beside}
         ${remedy ? html`<button class=${guidance ? 'btn' : 'go'} @click=${leaving(() => board.act(remedy.commands))}>${remedy.label}</button>` : nothing}
         ${history ? html`<button class="btn" aria-disabled=${!history.canUndo} @click=${() => board.undo()}>Undo</button>` : nothing}

@@ -21,6 +21,7 @@ export class HoldPace {
   #interrupt: () => void = () => {};
   #unattended: ReturnType<typeof setTimeout> | undefined;
   #isStopped = false;
+  #isSkipping = false;
 
   constructor(onUnattended: () => void) {
     this.#onUnattended = onUnattended;
@@ -57,7 +58,7 @@ export class HoldPace {
   wait(ms: number): Promise<void> {
     return new Promise((resolve) => {
       if (this.#isStopped) return resolve();
-      const cancel = this.#clock.after(ms, resolve);
+      const cancel = this.#clock.after(this.#isSkipping ? 0 : ms, resolve);
       this.#interrupt = () => {
         cancel();
         resolve();
@@ -74,6 +75,12 @@ export class HoldPace {
 
   /** Ends the present wait. */
   interrupt(): void {
+    this.#interrupt();
+  }
+
+  /** Takes the time out of the present wait and all later ones. A pause still holds them. */
+  skip(): void {
+    this.#isSkipping = true;
     this.#interrupt();
   }
 

@@ -47,15 +47,15 @@ function badgesOf(run: RunView, { followed, silent, limit_ms = 1 }: Detection): 
 const wordOf = (means: Means): WordedArrow['word'] =>
   means === 'gossip' || means === 'probe' || means === 'greeting' ? means : 'message';
 
-/** Returns the news of a return that has just arrived, or else that which has released a hint. */
+/** Returns the news of a return that has just arrived, or else that which lets a hint leave. */
 function tellingsOf(run: RunView, { followed, recent_ms }: Detection): WordedArrow[] {
   const fresh: WordedArrow[] = [];
   const forHints: WordedArrow[] = [];
-  for (const { name: about, isDown, opinions, deliveredBy } of followed) {
+  for (const { name: about, isDown, opinions } of followed) {
     for (const { node: to, trust } of opinions) {
       if (!trust || isDown) continue;
       const hints = run.snap?.state.nodes[to]?.hints ?? [];
-      const isForHint = deliveredBy.includes(to) || hints.some((hint) => hint.for === about);
+      const isForHint = hints.some((hint) => hint.for === about);
       const arrow = { from: trust.from, to, word: wordOf(trust.means), about, isForHint };
       if (trust.at_ms >= recent_ms) fresh.push(arrow);
       if (isForHint) forHints.push(arrow);

@@ -3,7 +3,7 @@
 import type { News } from '../../engine/news';
 import { faultAtOf, type Handoff } from '../../engine/protocol';
 import type { OpView } from '../../engine/types';
-import { acknowledgementsOf } from '../../state/acknowledgements';
+import { countedAnswersOf } from '../../state/acknowledgements';
 import type { RunView } from '../../state/run-store';
 import { isShop, isShopCart } from '../../state/shop/scenario';
 import { SMALL_RING } from '../tint';
@@ -51,11 +51,8 @@ export function focusOf(run: RunView, key: string, isPlain = false): Focus {
 
 export function quorumOf(run: RunView, op: OpView): Quorum {
   const isSloppy = run.snap?.ring.quorum === 'sloppy';
-  const deadline = op.outcome === 'ok' ? Infinity : op.started_ms + (op.latency_ms ?? Infinity);
-  const replies = acknowledgementsOf(op)
-    .filter(({ stands_in_for, at_ms }) => (isSloppy || !stands_in_for) && at_ms <= deadline)
-    .slice(0, op.need)
-    .map(({ node }) => ({ node: run.nodeIndex(node), name: node }));
+  const counted = countedAnswersOf(op, isSloppy);
+  const replies = counted.map(({ node }) => ({ node: run.nodeIndex(node), name: node }));
   const title = `${op.kind === 'get' ? 'R' : 'W'} = ${op.need}`;
   return { title, need: op.need, replies, tints: tintsOf(run.snap) };
 }
