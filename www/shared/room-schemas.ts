@@ -44,6 +44,7 @@ const STEP = fields({
   paragraphs: listOf(STRING),
   question: STRING.optional(),
   explanation: STRING.optional(),
+  rebuttals: listOf(STRING).optional(),
   hasPicture: FLAG,
   depth: NUMBER.optional(),
   table: fields({

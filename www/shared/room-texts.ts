@@ -45,6 +45,8 @@ export interface Slide {
     question?: string;
     /** Why the correct answer is correct, once it is revealed. */
     explanation?: string;
+    /** Why each choice is wrong, once the answer is revealed. Empty where the lesson does not say. */
+    rebuttals?: string[];
     hasPicture: boolean;
     /** How far a Merkle view descends. */
     depth?: number;

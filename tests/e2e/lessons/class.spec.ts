@@ -113,10 +113,15 @@ test(
     await page.keyboard.press('PageDown');
     await answers.getByRole('button', { name: /sees the eggs/ }).click();
     await expect(shownText(page, '1 of 1 voted')).toBeVisible(soon);
+    await page.keyboard.press('PageUp');
+    await expect(page.locator('.lesson .told')).toContainText(intro ?? '', soon);
+    await page.keyboard.press('PageDown');
+    await expect(shownText(page, '1 of 1 voted')).toBeVisible(soon);
     await speaker.keyboard.press('PageDown');
     await expect(page.getByRole('button', { name: /the eggs.*1 vote\b/ })).toBeVisible(soon);
     await speaker.keyboard.press('PageDown');
     await expect(page.locator('.why2')).toContainText('Not quite. No message crosses', soon);
+    await expect(phone.locator('.vote-result')).toContainText('No message crosses', soon);
     await page.keyboard.press('PageDown');
     await allShow(outro, 'milk, eggs');
 

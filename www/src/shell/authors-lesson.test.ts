@@ -1,7 +1,11 @@
 /** Outside the course, a reader's fault is part of the run, unless the scenario asks for detours. */
 
 import { expect, test, vi } from 'vitest';
+import { unknownTerms } from '../features/editor/unknown-terms';
 import { openLesson } from '../features/lessons/lesson.test-support';
+import { verdictOf } from '../state/content/format';
+import { LESSONS } from '../state/content/lessons';
+import { startOfGuide, writeRun } from '../state/share';
 import { openApp } from '../state/test-engine';
 import { face } from './face';
 import { openTab } from './navigation/tab.test-support';
@@ -115,4 +119,59 @@ test.each([
 test('a guide that has only tasks stays a list', async () => {
   const { guide } = await untimed([TASK, TASK]);
   expect([guide.isList, guide.isLesson, guide.phase]).toEqual([true, false, 'task']);
+});
+
+/** Its question names the request `ann-eggs`. */
+function lessonWithRequest(name: string) {
+  const succeeds = { outcome: { op: 'ann-eggs', is: 'ok' } };
+  const choices = [
+    { text: 'It fails.', when: { not: succeeds } },
+    { text: 'It succeeds.', when: succeeds },
+  ];
+  const ask = { question: 'What happens?', choices, right: 'Right.', wrong: 'Wrong.' };
+  return {
+    ...LESSON,
+    script: [{ at_ms: 100, put: { as: name, key: 'cart:ann', value: 'eggs' } }],
+    guide: [{ say: 'Ann adds eggs.', before: [{ say: 'Welcome.' }], at_ms: 500, ask }],
+  };
+}
+
+test.each([
+  ['ann-eggs', 1, /^Right/],
+  ['renamed', -1, /^This lesson has an error/],
+])('a link to a lesson whose request is %s opens it at its start', async (name, truth, verdict) => {
+  const { app, go } = await openTab();
+  const link = await writeRun(startOfGuide(lessonWithRequest(name)));
+  await go({ subject: { kind: 'scenario', id: link } });
+  const { guide } = app;
+  expect([guide.shown?.say, guide.phase, app.ui.notice]).toEqual(['Welcome.', 'asked', '']);
+  await guide.next();
+  await guide.choose(1);
+  await guide.toEnd();
+  expect(guide.trace?.truth).toBe(truth);
+  expect(verdictOf(guide.step, guide.trace)).toMatch(verdict);
+});
+
+test('each unknown request, node and term is found at its place in the text', async () => {
+  const { session } = await openApp();
+  const lesson = lessonWithRequest('renamed');
+  Object.assign(lesson.guide[0], { say: '🛒 [[replica]], [[quorom|x]].', look: { node: 'Q' } });
+  const text = JSON.stringify(lesson, null, 2);
+  const { unknown } = await session.ask('check', { text });
+  const places = [...unknown, ...unknownTerms(lesson, text)].map(({ place }) => place);
+  expect(places.map(([from, to]) => text.slice(from, to)).sort()).toEqual([
+    '"Q"',
+    '"ann-eggs"',
+    '"ann-eggs"',
+    '[[quorom|x]]',
+  ]);
+});
+
+test('the course names nothing unknown', async () => {
+  const { session } = await openApp();
+  for (const { scenario } of LESSONS) {
+    const text = JSON.stringify(scenario);
+    const { unknown } = await session.ask('check', { text });
+    expect([...unknown, ...unknownTerms(scenario, text)]).toEqual([]);
+  }
 });

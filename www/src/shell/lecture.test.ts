@@ -4,9 +4,11 @@ import { readFileSync } from 'node:fs';
 import { gunzipSync } from 'node:zlib';
 import { beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { teachingOf } from '../features/course/teaching';
+import { textOf } from '../features/figures/test-support';
+import { lectureSlide } from '../features/lessons/lecture-slides';
 import type { App } from '../state/app';
 import { LECTURE_PARTS } from '../state/content/lecture';
-import { openPart, resumeLecture } from '../state/lecture';
+import { adjacentStop, openPart, resumeLecture } from '../state/lecture';
 import { bookmarkLecture, lectureBookmark } from '../state/lecture-bookmark';
 import { slideOfLecture } from '../state/lecture-place';
 import { toLesson } from '../state/place';
@@ -219,13 +221,31 @@ test('Back keeps its place, until it moves on from where Back has led', async ()
   expect(lectureBookmark(app.ui)).toEqual({ lesson: 2, step: 1, screen: -1 });
 });
 
-test('in a class, Page Up asks no question again', async () => {
-  const { app, go } = await openTab();
-  await go({ ...toLesson(2), step: 1, isPresented: true });
-  await clickOn(app);
-  Object.assign(app.ui, { room: {} });
-  await clickBack(app);
-  expect(screenOf(app)).toBe('2.1 over');
+test('a new tab offers to resume it, beside starting anew', async () => {
+  const items = new Map<string, string>();
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: items.set.bind(items),
+  });
+  onTestFinished(() => void vi.unstubAllGlobals());
+  const [first, second] = [await presentRendered(), await presentRendered()];
+  for (const { app } of [first, second]) Object.assign(app.ui, { isWhole: true });
+  await resumeLecture(first.app, { lesson: 4, step: 2 });
+  expect(textOf(lectureSlide(second.app, 'outline'))).toMatch(
+    /Resume at part 4\s*Start from the beginning$/,
+  );
+  await clickOn(second.app);
+  expect(screenOf(second.app)).toBe(screenOf(first.app));
+});
+
+test('Play skips the steps that it leaves out', async () => {
+  const { app } = await openTab();
+  const [part, next] = LECTURE_PARTS;
+  await resumeLecture(app, { lesson: part.lesson, step: part.steps.at(-1) });
+  while (adjacentStop(app, 1) || app.guide.phase !== 'over') await clickOn(app);
+  app.going.start();
+  await vi.waitUntil(() => app.guide.lesson === `${next.lesson}`, { timeout: 60_000 });
+  app.going.stop();
 });
 
 test('the whole core keeps its exam questions, also after a reload', async () => {

@@ -35,6 +35,8 @@ export interface Classroom extends KeyHandler {
   readonly closeVote?: () => void;
   /** Next was pressed: true when that was for the class alone. */
   next?(): boolean;
+  /** Back was pressed. Returns true if that undoes the closing of a vote. */
+  back?(): boolean;
   /** The page shows something else from now on. */
   end(): void;
 }

@@ -3,6 +3,7 @@
 import type { App } from './app';
 import { verdictOf, wordsOf } from './content/format';
 import type { Phase } from './guide/machine';
+import { isInShortLecture, slideOfLecture } from './lecture-place';
 
 type Deps = Pick<App, 'ui' | 'playback' | 'guide'>;
 
@@ -64,7 +65,8 @@ export class Going {
     if (isNew) this.#read = { at, screen, since: performance.now() };
     if (phase !== 'asked' && this.#app.ui.notice === ANSWER_FIRST) this.#app.ui.notice = '';
     if (!this.isOn) return;
-    const waits = phase === 'asked' || phase === 'task' || (isStepOver && isLast);
+    const isEnd = (isStepOver && isLast) || (slideOfLecture(this.#app) ?? 'outline') !== 'outline';
+    const waits = phase === 'asked' || phase === 'task' || isEnd;
     if (!isLesson || waits) {
       this.stop();
       this.#app.ui.changed();
@@ -85,7 +87,9 @@ export class Going {
 
   #on(): void {
     this.#rest();
-    this.#app.guide.next().catch(this.#app.ui.say);
+    const app = this.#app;
+    const inLecture = async () => (await import('./lecture')).continueLecture(app);
+    app.ui.guard(isInShortLecture(app) ? inLecture() : app.guide.next());
   }
 
   #rest(): void {

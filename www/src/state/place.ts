@@ -2,6 +2,9 @@
 
 import type { Subject } from './content/subject';
 
+export const SLIDE_NAMES = ['outline', 'summary'] as const;
+export type SlideName = (typeof SLIDE_NAMES)[number];
+
 export type LayoutName = 'learn' | 'explore';
 
 /** `name` is empty for endless practice; or `problem`, `set`, `progress`, or the name of a set. */
@@ -51,14 +54,14 @@ interface Options {
   forgetsCourse?: boolean;
   /** The step, counted from 0, at which a guide opens if it is not resumed. */
   step?: number;
-  /** Which of that step's screens opens, counted from 0. */
+  /** Which of that step's screens then opens, counted from 0. */
   screen?: number;
   /** Whether a lesson is shown as a lecture. By default, a lecture continues. */
   isPresented?: boolean;
   /** Whether a lesson that starts belongs to the lecture of 45 minutes. */
   isShortLecture?: boolean;
-  /** Whether that lecture begins with its outline. */
-  hasOutline?: boolean;
+  /** The slide that this lecture shows in place of the step. */
+  slide?: SlideName;
   /** The bookmark of a story to open, or null for none. By default, a place resumes its story. */
   story?: object | null;
   /** Set by Back, Forward and a page load: the id of the history entry's run, or else empty. */

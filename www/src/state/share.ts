@@ -7,6 +7,7 @@ import { BUILD } from '../engine/report';
 import type { App } from './app';
 import { lineName } from './branches';
 import type { ScenarioJson } from './content/scenarios';
+import { screensOf } from './content/screens';
 import { OWN, type Subject, subjectOfRerun } from './content/subject';
 import type { Reading } from './guide/reading';
 import { isLearn } from './layout';
@@ -231,6 +232,25 @@ export async function runOf(app: Deps): Promise<Run> {
   };
 }
 
+/** A guide as its reader first meets it: at its first screen, with nothing answered. */
+export function startOfGuide(scenario: ScenarioJson): Run {
+  const [first] = scenario.guide ?? [];
+  const [screen] = first ? screensOf(first) : [];
+  const unread = { traces: [], isFresh: false, isHinted: false, isMoving: false };
+  const home = { script: '', at_ms: 0 };
+  return {
+    scenario,
+    subject: OWN,
+    at_ms: 0,
+    digest: '',
+    digest_version: DIGEST_VERSION,
+    ...THIS_PAGE,
+    selection: { tab: 'ring', node: -1, key: '', op: '' },
+    layout: 'learn',
+    reading: { scenario, at: 0, screen, phase: 'entering', home, isPresented: false, ...unread },
+  };
+}
+
 /** What was done by people, what was played beyond the moment, and the futures that were left. */
 function branchesOf(app: Deps, { script = [] }: ScenarioJson): Partial<Run> {
   const { later, branches, runs } = app.past;
@@ -257,7 +277,7 @@ function runAt(
 
 /** The run that a link leads to, paused at its moment. */
 export async function openRun(app: Deps, link: Run, subject: Subject): Promise<void> {
-  const { scenario, at_ms, build, selection, end_ms, reading, given } = link;
+  const { scenario, at_ms, build, end_ms, reading, given } = link;
   app.ui.adjust({ layout: link.layout ?? 'explore' });
   const saved = runAt(scenario, { subject, at_ms, digest: link.digest, end_ms, reading, given });
   const digest = await app.actions.restore(saved).catch((error) => {
@@ -272,16 +292,8 @@ export async function openRun(app: Deps, link: Run, subject: Subject): Promise<v
     );
   }
   for (const [line, words] of Object.entries(link.acts ?? {})) app.past.runs.tell(line, `${words}`);
-  app.ui.showView(link.view ?? '');
-  if (link.asked !== undefined) app.ui.asked = { ...app.ui.asked, [app.ui.view]: link.asked };
-  const { nodes = [] } = app.run.snap?.ring ?? {};
-  // A link that was made without running its scenario knows a request, but not that request's key.
-  const key = selection.key || app.run.snap?.ops.find(({ id }) => id === selection.op)?.key;
-  app.ui.select({
-    ...selection,
-    key: key ?? '',
-    node: nodes[selection.node] ? selection.node : -1,
-  });
+  // A step that is only entered now chooses its own view and selection.
+  if (reading?.phase !== 'entering') showAsLinked(app, link);
   const needsUpdate = updateFor('link', link);
   if (needsUpdate) app.ui.say(needsUpdate);
   else if (isOther(link, digest)) {
@@ -290,4 +302,13 @@ export async function openRun(app: Deps, link: Run, subject: Subject): Promise<v
         `(${build}), so you may not see what its author saw.`,
     );
   }
+}
+
+function showAsLinked({ ui, run }: Deps, { view = '', asked, selection }: Run): void {
+  ui.showView(view);
+  if (asked !== undefined) ui.asked = { ...ui.asked, [ui.view]: asked };
+  const { nodes = [] } = run.snap?.ring ?? {};
+  // A link that was made without running its scenario knows a request, but not that request's key.
+  const key = selection.key || run.snap?.ops.find(({ id }) => id === selection.op)?.key;
+  ui.select({ ...selection, key: key ?? '', node: nodes[selection.node] ? selection.node : -1 });
 }

@@ -1,7 +1,7 @@
 /** Where a teacher is in a lecture or in the demonstration, and what a class needs of the latter. */
 
 import type { Clicker } from './keys';
-import type { Destination } from './place';
+import type { Destination, SlideName } from './place';
 
 /** In the order of `step` in an address. They are stored, so none may change its meaning or place. */
 export const QUESTION_IDS = [
@@ -50,7 +50,7 @@ export interface AskedQuestion {
 
 /** A slide of the lecture, which replaces the text of one step. */
 export interface LectureSlide {
-  name: 'outline' | 'summary';
+  name: SlideName;
   step: number;
 }
 

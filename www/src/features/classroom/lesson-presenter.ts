@@ -13,6 +13,7 @@ import { PATH, toDemonstration } from '../../state/teaching';
 import { count } from '../../state/text';
 import { clickOn } from '../../state/ways';
 import { dress } from './dress';
+import { followLesson, isAsking, questionAt } from './lesson-votes';
 import { linkAs, newRing, PRESENTER } from './link';
 import { Mirror } from './mirror';
 import { circle, wayIn } from './picture';
@@ -139,23 +140,28 @@ class LessonPresenter implements Classroom {
 
   /** The question of the current step, whether or not it has been answered. */
   get #question(): Question | null {
-    const { step, at, scenario } = this.#app.guide;
-    const asked = step?.ask;
-    if (!asked) return this.#app.ui.demonstration?.asked?.ballot ?? null;
-    const choices = asked.choices.map(({ text }) => text);
-    return { lesson: scenario.title ?? '', step: at + 1, question: asked.question, choices };
+    const { guide, ui } = this.#app;
+    return questionAt(guide, guide.at) ?? ui.demonstration?.asked?.ballot ?? null;
+  }
+
+  /** The stage of the vote on the screen. One that waits for the lesson to return has none here. */
+  get #stage(): Polls['stage'] {
+    const { isLesson, isIntro } = this.#app.guide;
+    const isElsewhere = isLesson && (isIntro || !this.#polls.isHolding(this.#question));
+    return isElsewhere ? 'done' : this.#polls.stage;
   }
 
   /** Opens a vote when the lesson asks a question, and shares the answer once it is known. */
   #followLesson = (): void => {
-    const { phase, trace, jumpTarget, at, isIntro } = this.#app.guide;
+    const { isLesson, isBetweenSteps, at } = this.#app.guide;
     const [{ subject }, { teaching, demonstration }] = [this.#app.run, this.#app.ui];
     const { place: shown, revisitedStep } = this.#app.ui;
     this.#isOnWhiteboard =
       shown.subject.kind === 'whiteboard' || (this.#isOnWhiteboard && revisitedStep === 'opening');
-    if (this.#isOnWhiteboard) return;
+    const isOpening = revisitedStep === 'opening' && shown.subject.kind === 'lesson';
+    if (this.#isOnWhiteboard || isOpening) return;
     // Until its code has loaded, the demonstration's open vote must not be closed.
-    if (jumpTarget !== null || (subject.kind === 'demonstration' && !demonstration)) return;
+    if (isBetweenSteps || (subject.kind === 'demonstration' && !demonstration)) return;
     const [question, asked, { state }] = [this.#question, demonstration?.asked, this.#presenter];
     const current = subject.kind === 'demonstration' ? teaching.question : undefined;
     const stored = current && { id: current.id, phase: current.phase };
@@ -163,10 +169,12 @@ class LessonPresenter implements Classroom {
     const screen = this.#app.guide.screen || undefined;
     if (!isSame([place, screen, stored], [state.place, state.screen, state.question]))
       this.#presenter.update({ place, screen, question: stored });
-    const isOpen = (phase === 'asked' && !isIntro) || this.#awaitsVote;
-    const truth = asked ? asked.answer?.choice : trace?.truth;
-    if (this.#polls.follow(isOpen ? question : null)) this.#presenter.update();
-    if (this.#polls.reveal(question, truth ?? -1)) this.#presenter.update();
+    if (isLesson) {
+      if (followLesson(this.#polls, this.#app)) this.#presenter.update();
+      return;
+    }
+    if (this.#polls.follow(this.#awaitsVote ? question : null)) this.#presenter.update();
+    if (this.#polls.reveal(question, asked?.answer?.choice ?? -1)) this.#presenter.update();
   };
 
   /** Whether the demonstration's question has a vote. Going back to one, or past its answer, opens none. */
@@ -179,8 +187,9 @@ class LessonPresenter implements Classroom {
 
   /** Whether the class can vote once more on the question that is asked. */
   get #canVoteAgain(): boolean {
-    const { stage } = this.#polls;
-    const isAsked = this.#app.ui.demonstration?.asked?.phase === 'asked';
+    const { guide, ui } = this.#app;
+    const stage = this.#stage;
+    const isAsked = isAsking(guide) || ui.demonstration?.asked?.phase === 'asked';
     return stage === 'closed' || (stage === 'done' && isAsked);
   }
 
@@ -218,7 +227,7 @@ class LessonPresenter implements Classroom {
   }
 
   get closeVote(): (() => void) | undefined {
-    return this.#polls.stage === 'open' ? () => this.#closeVote() : undefined;
+    return this.#stage === 'open' ? () => this.#closeVote() : undefined;
   }
 
   get #hasDemonstrated(): boolean {
@@ -240,11 +249,24 @@ class LessonPresenter implements Classroom {
       this.#hideCode();
       return !this.#isTitleSlide;
     }
-    const { stage, round } = this.#polls;
-    this.#closeVote();
-    if (stage === 'closed')
-      this.#app.guide.choose(mostChosen(round?.counts && this.#rounds.at(-1)));
-    return stage !== 'done';
+    const { guide } = this.#app;
+    const stage = this.#stage;
+    if (stage === 'done' && !isAsking(guide)) return false;
+    const isCounted = stage === 'done' || this.#polls.round?.counts !== undefined;
+    if (stage === 'open') this.#closeVote();
+    else guide.choose(mostChosen(isCounted ? this.#rounds.at(-1) : undefined));
+    return true;
+  }
+
+  /** Reopens a vote that has been closed, unless its answer was revealed. */
+  back(): boolean {
+    const question = this.#question;
+    if (this.#stage !== 'closed' || this.#polls.about(question)?.correct !== undefined)
+      return false;
+    if (!this.#polls.round?.counts) return true;
+    const hasReopened = this.#polls.reopen(question);
+    this.#presenter.update();
+    return hasReopened;
   }
 
   clicker(): Clicker | null {
@@ -288,7 +310,7 @@ class LessonPresenter implements Classroom {
 
   votes(): TemplateResult | typeof nothing {
     const { participants } = this.#presenter;
-    if (this.#polls.stage === 'open') {
+    if (this.#stage === 'open') {
       const voted = this.#voted;
       const all = participants.filter(
         ({ seat, state }) => state !== 'gone' || voted.includes(seat),
@@ -296,12 +318,12 @@ class LessonPresenter implements Classroom {
       return html`<p class="answered"><i class="dot"></i><b>${voted.length}</b> of
         ${all.length} voted</p>`;
     }
-    if (this.#polls.stage === 'closed' && !this.#polls.round?.counts) {
+    if (this.#stage === 'closed' && !this.#polls.round?.counts) {
       return html`<p class="answered" data-announce>Waiting for the server to close the vote…</p>`;
     }
     const total = this.#rounds.at(-1)?.reduce((sum, n) => sum + n, 0);
     if (total === undefined) return nothing;
-    const advice = this.#polls.stage === 'closed' ? 'Discuss, then vote again (V) or go on.' : '';
+    const advice = this.#stage === 'closed' ? 'Discuss, then vote again (V) or go on.' : '';
     return html`<p class="answered" data-announce>${count(total, 'vote')}. ${advice}</p>`;
   }
 
@@ -321,7 +343,7 @@ class LessonPresenter implements Classroom {
 
   bar(): TemplateResult {
     const app = this.#app;
-    const { stage } = this.#polls;
+    const stage = this.#stage;
     const next = () => (stage === 'open' ? this.#closeVote() : app.ui.guard(clickOn(app)));
     const demonstrate = this.#startDemonstration;
     const before = [

@@ -31,11 +31,13 @@ export async function follow(app: Deps, root: ShadowRoot | null): Promise<void> 
   await panel.begin();
 }
 
-function verdict(question: string, { kind, headline, own, correct }: Result): TemplateResult {
+function verdict(question: string, result: Result, rebuttal = ''): TemplateResult {
+  const { kind, headline, own, correct } = result;
   return html`<div class="vote-result ${kind}">
     <h2>${kind === 'off' ? nothing : sign(kind)} ${headline}</h2>
     <p>${question}</p>
     ${own === undefined ? nothing : html`<p>Your answer: <b>${own}</b></p>`}
+    ${own !== undefined && rebuttal ? html`<p>${tied(rebuttal)}</p>` : nothing}
     <p>Correct answer: <b>${correct}</b></p></div>`;
 }
 
@@ -220,7 +222,7 @@ class ParticipantPanel implements Classroom {
           ? !result && TOO_LATE
           : 'Your change came too late, so your earlier vote counts.';
       return html`<div data-announce>${isLate && late ? html`<p class="trouble">${late}</p>` : nothing}
-        ${result ? verdict(ask.question, result) : closed}</div>`;
+        ${result ? verdict(ask.question, result, this.step?.rebuttals?.[(chosen ?? 0) - 1]) : closed}</div>`;
     }
     // The picture of a what-if can make a wrong choice look right.
     if (this.#follower.isInWhatIf) {

@@ -1,7 +1,7 @@
 import { expect, test, vi } from 'vitest';
 import { presenterMessage } from '../../../shared/room-schemas';
 import type { Slide, ToAll } from '../../../shared/room-texts';
-import { withAsk } from '../../state/content/format';
+import { plain, withAsk } from '../../state/content/format';
 import { LESSONS } from '../../state/content/lessons';
 import type { Stories } from '../../state/shop/stories';
 import { openApp } from '../../state/test-engine';
@@ -82,7 +82,7 @@ test('the room passes on every step of the course, and no answer before its reve
   const app = await openApp();
   for (const { scenario } of LESSONS) {
     const steps = (scenario.guide ?? []).map(withAsk);
-    for (const [at, { ask, table }] of steps.entries()) {
+    for (const [at, { ask, quiz, table }] of steps.entries()) {
       for (const truth of [null, 0]) {
         const traces = steps.map(() => ({ truth }));
         Object.assign(app.guide, { scenario, steps, at, traces, phase: 'over' });
@@ -90,6 +90,8 @@ test('the room passes on every step of the course, and no answer before its reve
         expect(step?.heading).toContain(`Step ${at + 1} of`);
         expect(step?.table?.columns).toEqual(table?.columns);
         expect(Boolean(step?.explanation)).toBe(Boolean(ask) && truth !== null);
+        const why = truth === null ? undefined : (quiz ?? ask)?.choices[1]?.why;
+        expect(step?.rebuttals?.[1] || undefined).toBe(why && plain(why));
       }
     }
   }

@@ -80,10 +80,16 @@ function stepOf({ run, ui, guide }: Deps): Slide['step'] {
     ),
     question: ask?.question,
     explanation: (ask && plain(verdictOf(step, { ...trace, bet: null }))) || undefined,
+    rebuttals: ask && rebuttalsOf(step, trace?.truth ?? -1),
     hasPicture: Boolean(look ?? table) || !(step.quiz ?? step.recap),
     depth: look?.depth ?? undefined,
     table: table ? { ...table, rows: table.rows.map(({ cells }) => ({ cells })) } : undefined,
   };
+}
+
+function rebuttalsOf({ quiz, ask }: Step, truth: number): string[] | undefined {
+  if (truth < 0) return undefined;
+  return (quiz ?? ask)?.choices.map(({ why = '' }, i) => (i === truth ? '' : plain(why)));
 }
 
 function storyOf({ ui: { stories, spotlight } }: Deps): Slide['story'] {

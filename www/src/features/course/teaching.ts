@@ -15,7 +15,7 @@ export function teachingOf(ui: UiState): Group {
       isFresh: true,
       isPresented: true,
       isShortLecture,
-      hasOutline: isShortLecture,
+      slide: isShortLecture ? 'outline' : undefined,
     });
   // The first minute has nothing to vote on.
   const stage = ui.place.subject.kind === 'first-minute' ? toDemonstration() : {};

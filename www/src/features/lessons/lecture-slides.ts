@@ -4,7 +4,7 @@ import { html, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
 import { LECTURE_PARTS, type LecturePart } from '../../state/content/lecture';
 import { lessonOf } from '../../state/content/lessons';
-import { openPart, resumeLecture } from '../../state/lecture';
+import { openPart, resumeLecture, startLecture } from '../../state/lecture';
 import { lectureBookmark, nameOf } from '../../state/lecture-bookmark';
 import { toLesson } from '../../state/place';
 import type { LectureSlide } from '../../state/teaching';
@@ -26,7 +26,8 @@ function outline(app: Deps): TemplateResult {
   const resume =
     bookmark &&
     html`<div class="offers"><button class="go" @click=${() => ui.guard(resumeLecture(app, bookmark))}
-      >Resume at ${nameOf(bookmark)}</button></div>`;
+      >Resume at ${nameOf(bookmark)}</button>
+      <button class="btn" @click=${() => startLecture(app)}>Start from the beginning</button></div>`;
   return html`<h2 class="question" data-announce>How Amazon’s Dynamo keeps a cart writeable</h2>
     <p class="told">Its machines are called nodes.</p>
     <ol class="lecture-slide" data-announce>${LECTURE_PARTS.map(entry)}</ol>${resume}`;

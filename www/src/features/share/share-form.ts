@@ -5,15 +5,16 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
+import type { ScenarioJson } from '../../state/content/scenarios';
 import { siteOf, urlOfRun } from '../../state/embed';
-import { type Run, runOf, writeRun } from '../../state/share';
+import { type Run, runOf, startOfGuide, writeRun } from '../../state/share';
 import { figure, seconds } from '../../state/text';
 import { pictureOf, pixelsOf } from '../../ui/picture';
 import { save, saveJson } from '../../ui/save';
 import { sign } from '../../ui/sign';
 import { copy } from './clipboard';
 import { csvOf, rowsOf } from './logfile';
-import { isLessonUnchanged, stepQuery } from './step-link';
+import { editedLesson, isLessonUnchanged, stepQuery } from './step-link';
 
 type Deps = Pick<
   App,
@@ -30,8 +31,9 @@ export class ShareForm {
   #close: () => void;
   #run: Run | null = null;
   #runAddress = '';
-  /** Empty unless a built-in lesson is open, and the playground's site is known. */
+  /** The link without answers: to a built-in lesson's screen, or to the start of the editor's lesson. */
   #stepAddress = '';
+  readonly #edited: ScenarioJson | undefined;
   #isExact = true;
   #trouble = '';
   #copied: 'link' | 'embed' | 'no' | '' = '';
@@ -42,7 +44,9 @@ export class ShareForm {
     this.#changed = changed;
     this.#close = close;
     const [site, query] = [siteOf(this.#page.host), stepQuery(app)];
-    if (site && query) {
+    this.#edited = editedLesson(app);
+    if (this.#edited) this.#isExact = false;
+    else if (site && query) {
       this.#stepAddress = new URL(query, site).href;
       this.#isExact = !isLessonUnchanged(app);
     }
@@ -59,6 +63,9 @@ export class ShareForm {
       this.#run = await runOf(app);
       // The link keeps its moment, and the ring goes on.
       if (playing) app.playback.play();
+      if (this.#edited) {
+        this.#stepAddress = urlOfRun(this.#page.host, await writeRun(startOfGuide(this.#edited)));
+      }
       const link = await writeRun(this.#run);
       this.#runAddress = urlOfRun(this.#page.host, link);
     } catch (error) {
@@ -90,7 +97,7 @@ export class ShareForm {
   #embed(): string {
     const address = this.#address.replaceAll('&', '&amp;');
     const look = 'title="Dynamo playground" width="100%" height="640" loading="lazy"';
-    return this.#app.ui.isWhole || !this.#isExact
+    return this.#app.ui.isWhole || (!this.#isExact && !this.#edited)
       ? `<iframe src="${address}" ${look} allow="clipboard-write"></iframe>`
       : `<dynamo-playground scenario="${address}"></dynamo-playground>`;
   }
@@ -142,11 +149,11 @@ export class ShareForm {
     const whole = (event: Event) => (event.target as HTMLInputElement).select();
     const about = this.#isExact
       ? `This run at ${seconds(run.at_ms)} s, with every action so far and your selection. Anyone with the link can rewind it, continue it and act in it.`
-      : 'This screen of the lesson, without your answers. A question that comes before it is asked first.';
+      : `${this.#edited ? 'Your lesson from its first screen' : 'This screen of the lesson'}, without your answers.`;
     const choice = html`<label class="check"><input type="checkbox" .checked=${this.#isExact}
       @change=${this.#toggleExact} /> Include my answers and changes</label>`;
     return html`<p>${about}</p>
-      <label class="f"><span>link to this ${this.#isExact ? 'moment' : 'step'}</span>
+      <label class="f"><span>link to this ${this.#isExact ? 'moment' : this.#edited ? 'lesson' : 'step'}</span>
         <input readonly .value=${this.#address} @focus=${whole} /></label>
       ${this.#stepAddress ? choice : nothing}
       <p class="note">${figure(this.#address.length)} characters. ${

@@ -1,6 +1,7 @@
 /** The short address of a built-in lesson's screen, and whether it shows what the user sees. */
 
 import type { App } from '../../state/app';
+import type { ScenarioJson } from '../../state/content/scenarios';
 import { screensOf } from '../../state/content/screens';
 import { hasOwnCommands } from '../../state/guide/solution';
 import { isLearn } from '../../state/layout';
@@ -21,4 +22,12 @@ export function isLessonUnchanged(app: Deps): boolean {
   const hasCommands = hasOwnCommands(run.kept, guide);
   const isOwnView = isLearn(app) && guide.views.includes(ui.view || 'ring');
   return isOwnView && !hasCommands && !guide.isFresh && !ui.figure?.isChanged;
+}
+
+/** Returns the lesson that is open in the editor, as its author has written it. */
+export function editedLesson({ run, ui, guide }: Deps): ScenarioJson | undefined {
+  if (ui.place.draft === null) return undefined;
+  // A lesson that has begun changes the run, by its settings and its solutions.
+  const scenario = guide.isLesson ? guide.scenario : (JSON.parse(run.kept) as ScenarioJson);
+  return scenario.guide ? scenario : undefined;
 }

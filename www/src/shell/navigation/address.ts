@@ -6,7 +6,7 @@
 import type { App } from '../../state/app';
 import { tabMemory } from '../../state/tab-memory';
 import { destinationAt, type Entry } from './arrival';
-import { PLACE_PARAMETERS, paramsIn, paramsOf } from './parameters';
+import { PLACE_PARAMETERS, paramsIn, paramsOf, positionOf } from './parameters';
 import type { Router } from './router';
 
 export class Address {
@@ -51,7 +51,7 @@ export class Address {
     const { subject, layout, view } = ui.place;
     const entry: Entry = { subject, layout, view, run: past.id, step, frame: tabMemory().frame };
     const story = ui.stories?.bookmark();
-    const path = location.pathname + this.#query(step);
+    const path = location.pathname + this.#query();
     const shown = JSON.stringify([entry, story, path, this.#hash && run.kept.length]);
     if (shown === this.#written) return;
     // An address that has failed to open stays, so that a reload tries it again.
@@ -87,12 +87,12 @@ export class Address {
     );
   }
 
-  #query(step: number | undefined): string {
+  #query(): string {
     const { ui, guide } = this.app;
     const others = [...new URLSearchParams(location.search)].filter(([name, value]) =>
       name === 'layout' ? value === ui.layout : !PLACE_PARAMETERS.some((one) => one === name),
     );
-    const own = Object.entries(paramsOf(ui.place, guide.views, step)) as string[][];
+    const own = Object.entries(paramsOf(ui.place, guide.views, positionOf(this.app))) as string[][];
     const query = `${new URLSearchParams([...own, ...others])}`;
     return query && `?${query.replace(/=(?=&|$)/g, '')}`;
   }

@@ -1,7 +1,6 @@
 /** Opens the first place of a page or an element. */
 
 import type { App } from '../../state/app';
-import { screensOf } from '../../state/content/screens';
 import { type Subject, WHITEBOARD } from '../../state/content/subject';
 import type { Destination, LayoutName } from '../../state/place';
 import { type KeptRun, sourceOf } from '../../state/runs';
@@ -112,9 +111,7 @@ export async function arrive(
   }
   try {
     await go(to);
-    checkParams(params, app.guide.steps.length);
-    const screen = Number(params.screen) - 1;
-    if (screen > 0) await app.guide.jump(app.guide.at, (step) => screensOf(step).slice(screen));
+    checkParams(params, app.guide.steps);
   } catch (error) {
     const subject = defaultSubject(app, visits.all, { layout: to.layout });
     if (run.fatal) throw error;

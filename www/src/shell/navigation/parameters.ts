@@ -1,9 +1,19 @@
 /** Converts between a place and the parameters of an address, which the element's attributes share. */
 
+import type { App } from '../../state/app';
+import type { Step } from '../../state/content/format';
 import { splitTitle } from '../../state/content/scenarios';
+import { screensOf } from '../../state/content/screens';
 import { type Subject, WHITEBOARD } from '../../state/content/subject';
 import { isLayoutName } from '../../state/layout';
-import type { Destination, LayoutName, Page, Place } from '../../state/place';
+import { slideOfLecture } from '../../state/lecture-place';
+import {
+  type Destination,
+  type LayoutName,
+  type Page,
+  type Place,
+  SLIDE_NAMES,
+} from '../../state/place';
 import { VIEWS } from '../views';
 
 /** The parameters that say what is open. docs/reference/addresses.md describes them. */
@@ -15,6 +25,7 @@ export const PLACE_PARAMETERS = [
   'lesson',
   'step',
   'screen',
+  'slide',
   'puzzle',
   'view',
   'editor',
@@ -68,24 +79,42 @@ function layoutIn({ view, puzzle, whiteboard, layout }: Params): LayoutName | un
   return isLayoutName(layout) ? layout : undefined;
 }
 
-/** An address counts steps from 1, and a destination from 0. */
-const stepIn = ({ step }: Params): number | undefined =>
-  /^0*[1-9]\d*$/.test(step?.trim() ?? '') ? Number(step) - 1 : undefined;
+/** An address counts steps and screens from 1, and a destination from 0. */
+const indexIn = (number?: string | null): number | undefined =>
+  /^0*[1-9]\d*$/.test(number?.trim() ?? '') ? Number(number) - 1 : undefined;
 
-/** Leaves out an invalid step, view or layout, which `checkParams` reports. */
+/** A slide exists only in the lecture, so its address presents that. */
+function slideIn(params: Params): Pick<Destination, 'slide' | 'isPresented' | 'isShortLecture'> {
+  const slide = SLIDE_NAMES.find((name) => name === params.slide);
+  return slide && params.lesson ? { slide, isPresented: true, isShortLecture: true } : {};
+}
+
+/** Leaves out an invalid step, screen, slide, view or layout, which `checkParams` reports. */
 export const destinationOf = (params: Params): Destination => ({
   subject: subjectIn(params),
-  step: stepIn(params),
+  step: indexIn(params.step),
+  screen: indexIn(params.screen),
+  ...slideIn(params),
   page: pageIn(params),
   view: VIEWS.find(({ id }) => id === params.view)?.id,
   layout: layoutIn(params),
   draft: isSet(params.editor) ? '' : undefined,
 });
 
-/** `steps` is the length of the guide that has opened, if any. */
-export function checkParams({ view, layout, step }: Params, steps = 0): void {
-  if (step && steps > 0 && (stepIn({ step }) ?? steps) >= steps) {
-    throw new Error(`step: found ${step}, allowed 1 to ${steps}`);
+function checkNumber(name: string, number: Params['step'], most: number): void {
+  if (number && most > 0 && (indexIn(number) ?? most) >= most) {
+    throw new Error(`${name}: found ${number}, allowed 1 to ${most}`);
+  }
+}
+
+/** `steps` are those of the guide that has opened, if any. */
+export function checkParams(params: Params, steps: readonly Step[] = []): void {
+  const { view, layout, slide } = params;
+  const step = steps[indexIn(params.step) ?? 0];
+  checkNumber('step', params.step, steps.length);
+  checkNumber('screen', params.screen, step ? screensOf(step).length : 0);
+  if (slide && !SLIDE_NAMES.some((name) => name === slide)) {
+    throw new Error(`slide: found ${slide}, allowed ${SLIDE_NAMES.join(', ')}`);
   }
   const ids = VIEWS.map(({ id }) => id);
   if (view && !ids.includes(view)) {
@@ -103,11 +132,24 @@ function paramsOfPage(page: Page): Params {
   return { practice: name, ...(question && { question }), ...(isWatching && { watch: '' }) };
 }
 
+/** Names the open step, its screen and its slide. The first step and the first screen need no name. */
+export function positionOf(app: Pick<App, 'ui' | 'guide'>): Params {
+  const { isLesson, step, at, screen } = app.guide;
+  if (!isLesson || !step) return {};
+  const index = screensOf(step).indexOf(screen);
+  const slide = slideOfLecture(app);
+  return {
+    ...(at > 0 && { step: String(at + 1) }),
+    ...(index > 0 && { screen: String(index + 1) }),
+    ...(slide && { slide }),
+  };
+}
+
 /** The address names the view, unless it is the default or one of a guide's own, `guideViews`. */
 export function paramsOf(
   { subject, view, draft, page }: Place,
   guideViews: string[],
-  step = 0,
+  position: Params = {},
 ): Params {
   if (page) return paramsOfPage(page);
   const { kind, id } = subject;
@@ -118,7 +160,7 @@ export function paramsOf(
     ...(kind === 'shop' && { explore: '' }),
     ...((kind === 'demonstration' || kind === 'whiteboard') && { [kind]: '' }),
     ...(id && kind !== 'figure' && kind !== 'whiteboard' && { [kind]: id }),
-    ...(id && step > 0 && { step: String(step + 1) }),
+    ...(id && position),
     ...(!isImplied && { view: shown }),
     ...(draft !== null && { editor: '' }),
   };

@@ -149,7 +149,6 @@ export class Router {
     const isSameStory = isSame(to.story, ui.stories?.bookmark());
     if (to.story !== undefined && !isSameStory) await ui.stories?.leave();
     const { resumed, story: own } = to.subject ? await this.#enterSubject(to, to.subject) : {};
-    if (to.screen) await guide.jump(guide.at, (step) => screensOf(step).slice(to.screen));
     if (to.forgetsCourse) this.visits.all = this.visits.all.filter((it) => !isInCourse(it.subject));
     // The user may have pressed Present while the lesson's first step was still opening.
     const isWanted = wasPresented || (!resumed && guide.isPresented);
@@ -212,14 +211,21 @@ export class Router {
     const { isShortLecture = guide.isPresented ? ui.teaching.isShortLecture : undefined } = to;
     await this.#leaveStage(here);
     const layout = to.layout ?? visit?.layout ?? start.layout ?? ui.layout;
-    ui.teaching = { isShortLecture, ...(to.hasOutline && { slide: { name: 'outline', step: 0 } }) };
+    ui.teaching = {
+      isShortLecture,
+      ...(to.slide && { slide: { name: to.slide, step: to.step ?? 0 } }),
+    };
     ui.adjust({ subject: start.subject, layout });
     this.#checksum = start.checksum ?? this.visits.find(start.subject)?.checksum;
     // Back and a reload return to the lecture, but a lesson that is chosen is no part of it.
     const wasShortLecture = to.run === undefined ? undefined : visit?.teaching?.isShortLecture;
     try {
       if (visit) return await this.#resume(visit, isShortLecture ?? wasShortLecture);
+      // A presenter's first step must not count as progress either.
+      guide.isPresented = to.isPresented ?? guide.isPresented;
       await start.load();
+      const screen = guide.step && screensOf(guide.step)[to.screen ?? 0];
+      if (to.screen && screen !== undefined) await guide.jump(guide.at, () => [screen]);
       past.identify();
       if (start.view) ui.showView(start.view);
     } catch (error) {

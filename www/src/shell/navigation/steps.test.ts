@@ -84,14 +84,52 @@ test.each(LESSONS.slice(0, 7))(
 test.each([
   ['3', undefined, '-2 asked'],
   ['3', '3', '0 asked'],
-  // The screens after a question would give its answer away.
-  ['3', '4', '0 asked'],
+  ['3', '4', '1 over'],
   ['9', '4', '2 over'],
-  ['9', '99', '0 over'],
 ])('a link to step %s and screen %s opens at %s', async (step, screen, expected) => {
   const { app } = await (await openPage()).enter({ lesson: '1', step, screen });
   expect(`${app.guide.screen} ${app.guide.phase}`).toBe(expected);
   expect([app.guide.at + 1, storedAnswers()]).toEqual([Number(step), {}]);
+});
+
+test.each(['0', 'x', '99'])('screen=%s gives an error', async (screen) => {
+  const { app } = await (await openTab()).enter({ lesson: '1', step: '3', screen });
+  const { length } = screensOf(app.guide.step as Step);
+  expect([app.guide.at, app.ui.notice]).toEqual([
+    2,
+    `screen: found ${screen}, allowed 1 to ${length}`,
+  ]);
+});
+
+test.each(LESSONS)(
+  'in lesson $number, Back from a link passes every earlier screen, and each address opens its own',
+  async ({ number, steps }) => {
+    const tab = await (await openPage()).enter({ lesson: `${number}`, step: `${steps}` });
+    const { guide } = tab.app;
+    const all = guide.steps.flatMap((step, at) => screensOf(step).map((screen) => [at, screen]));
+    const earlier = all.filter(([at]) => at < guide.at).reverse();
+    for (const [count, stop] of earlier.entries()) {
+      await guide.back();
+      expect([guide.at, guide.screen]).toEqual(stop);
+      if (count !== number % earlier.length) continue;
+      const { app } = await tab.enter(tab.address());
+      expect([app.guide.at, app.guide.screen]).toEqual(stop);
+    }
+    expect([progress(), storedAnswers()]).toEqual([[], {}]);
+  },
+);
+
+test('a question that a link has passed is asked when the reader goes back to it', async () => {
+  const { app } = await (await openPage()).enter({ lesson: '1', step: '3', screen: '4' });
+  await app.guide.back();
+  expect([app.guide.screen, app.guide.phase, app.guide.trace?.bet]).toEqual([0, 'asked', null]);
+});
+
+test('presenting earns no progress', async () => {
+  const { app, go } = await openPage();
+  await go({ ...toLesson(3), isPresented: true });
+  while (!app.guide.isLast) await clickOn(app);
+  expect([progress(), storedAnswers()]).toEqual([[], {}]);
 });
 
 test('before its own screen, a step takes no answer, and a script still moves its run', async () => {

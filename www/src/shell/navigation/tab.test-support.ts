@@ -3,7 +3,7 @@
 import { openApp } from '../../state/test-engine';
 import { Visits } from '../../state/visits';
 import { arrive } from './arrival';
-import { type Params, paramsOf } from './parameters';
+import { type Params, paramsOf, positionOf } from './parameters';
 import { Router } from './router';
 
 export async function openTab(stored = new Map<string, string>()) {
@@ -38,7 +38,8 @@ export async function openTab(stored = new Map<string, string>()) {
     await arrive(tab.app, tab.router, params, isReturn);
     return tab;
   };
-  const reload = () => load(paramsOf(ui.place, guide.views), true);
+  const address = () => paramsOf(ui.place, guide.views, positionOf(app));
+  const reload = () => load(address(), true);
   const enter = (params: Params) => load(params, false);
-  return { app, router, go: router.go, shown, reload, enter };
+  return { app, router, go: router.go, shown, address, reload, enter };
 }
