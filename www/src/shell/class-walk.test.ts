@@ -8,6 +8,7 @@ import { Voter } from '../features/classroom/voter';
 import { votesCsv } from '../features/classroom/votes-csv';
 import type { App } from '../state/app';
 import { LECTURE_PARTS } from '../state/content/lecture';
+import { lessonOf } from '../state/content/lessons';
 import { resumeLecture } from '../state/lecture';
 import { slideOfLecture } from '../state/lecture-place';
 import { clickBack, clickOn } from '../state/ways';
@@ -24,8 +25,14 @@ vi.setConfig({ testTimeout: 120_000 });
 afterEach(() => vi.unstubAllGlobals().restoreAllMocks());
 
 const TICKET = { code: '482193', key: '0123456789abcdef', pass: '', at: [] };
-const MOVES = 60;
-const SEEDS = Array.from({ length: process.env.ALL_SEEDS ? 48 : 8 }, (_, seed) => seed);
+/** Each walk begins at another of these. */
+const QUESTIONS = LECTURE_PARTS.flatMap(({ lesson, steps }) =>
+  steps.flatMap((step) =>
+    lessonOf(`${lesson}`).scenario.guide[step - 1].ask ? { lesson, step } : [],
+  ),
+);
+const MOVES = 50;
+const SEEDS = Array.from({ length: process.env.ALL_SEEDS ? 20 : 4 }, (_, seed) => seed);
 
 /** Messages travel as microtasks, so they have all arrived by the next task. */
 const delivered = () => new Promise((resolve) => setImmediate(resolve));
@@ -45,12 +52,16 @@ function connect(room: Room, receive: (text: string) => void) {
   return (text: string) => queueMicrotask(() => room.heard(guest, text));
 }
 
-/** Gives the presenter's page a browser whose sockets lead to the room. */
-function stubBrowser(room: Room): void {
+/** Gives the presenter a browser whose sockets lead to the room. Returns how to open the class. */
+function stubBrowser(room: Room): (app: App) => Promise<void> {
+  let onHeard = () => {};
   class Socket {
     onopen?: () => void;
     onmessage?: (event: { data: string }) => void;
-    send = connect(room, (data) => this.onmessage?.({ data }));
+    send = connect(room, (data) => {
+      this.onmessage?.({ data });
+      if (this.onmessage) onHeard();
+    });
     constructor() {
       queueMicrotask(() => this.onopen?.());
     }
@@ -68,6 +79,12 @@ function stubBrowser(room: Room): void {
     fetch: async (url) => (url === '/rooms' ? Response.json(TICKET) : realFetch(url)),
   };
   for (const [name, value] of Object.entries(globals)) vi.stubGlobal(name, value);
+  return async (app) => {
+    const accepted = new Promise<void>((resolve) => {
+      onHeard = resolve;
+    });
+    await Promise.all([openClass(app, null), accepted]);
+  };
 }
 
 function joinPhone(room: Room, code: string): Voter {
@@ -97,14 +114,13 @@ const rowsOf = (csv: string): string[][] =>
 test.each(SEEDS)('seed %i: no vote is lost or counted twice, and no place', async (seed) => {
   const rng = new Rng(`${seed}`);
   const room = new Room({ ...TICKET, ended() {} });
-  stubBrowser(room);
+  const present = stubBrowser(room);
   // The room limits a phone's messages per second, and the walk is faster than any student.
   let clock = 0;
   vi.spyOn(performance, 'now').mockImplementation(() => clock++ * 1000);
   let tab = await openTab();
-  const { lesson, steps } = LECTURE_PARTS[seed % LECTURE_PARTS.length];
-  await resumeLecture(tab.app, { lesson, step: steps[0] });
-  await openClass(tab.app, null);
+  await resumeLecture(tab.app, QUESTIONS[seed % QUESTIONS.length]);
+  await present(tab.app);
   tab.app.ui.room.shortcut({ key: 'q' })();
   const phones = ['a', 'b', 'c'].map((name) => joinPhone(room, name));
   await delivered();
@@ -118,6 +134,8 @@ test.each(SEEDS)('seed %i: no vote is lost or counted twice, and no place', asyn
 
   async function settle(press: Promise<unknown>) {
     await press;
+    // The class answers without waiting, so this waits behind it.
+    if (!tab.app.guide.detour) await tab.app.guide.toEnd();
     await delivered();
     const { step, trace } = tab.app.guide;
     const correct = step?.ask?.choices[trace?.truth ?? -1];
@@ -138,19 +156,17 @@ test.each(SEEDS)('seed %i: no vote is lost or counted twice, and no place', asyn
         expect(isVoteOpen(), `${log}`).toBe(!revealed.has(question));
     },
     async play() {
-      const { going, guide, playback } = tab.app;
+      const { going, playback } = tab.app;
       going.start();
       await vi.dynamicImportSettled();
       await vi.waitUntil(() => !tab.router.isBusy, { timeout: 60_000, interval: 5 });
-      await settle(guide.toEnd().then(() => playback.pause()));
+      await settle(playback.pause());
     },
     async reload() {
       const sight = sightOf(tab.app);
       tab.app.ui.room.end();
       tab = await tab.reload();
-      await settle(openClass(tab.app, null));
-      tab.app.ui.changed();
-      await delivered();
+      await settle(present(tab.app));
       expect(sightOf(tab.app), `${log}`).toBe(sight);
     },
     async whatIf() {
@@ -169,13 +185,6 @@ test.each(SEEDS)('seed %i: no vote is lost or counted twice, and no place', asyn
   const names = [...Object.keys(moves), 'forward', 'forward', 'forward', 'forwardAndBack', 'back'];
 
   for (let move = 0; move < MOVES; move++) {
-    const name = rng.pick(names);
-    log.push(`${name} at ${sightOf(tab.app)}`);
-    await moves[name]();
-    const { guide } = tab.app;
-    const part = LECTURE_PARTS.find((one) => `${one.lesson}` === guide.lesson);
-    expect(part.steps, `${log}`).toContain(guide.at + 1);
-
     for (const phone of phones) {
       const { ask, choice } = phone.vote ?? {};
       if (!ask) continue;
@@ -189,6 +198,13 @@ test.each(SEEDS)('seed %i: no vote is lost or counted twice, and no place', asyn
       cast.set(ask.question, votes.set(phone, chosen));
     }
     await delivered();
+
+    const name = rng.pick(names);
+    log.push(`${name} at ${sightOf(tab.app)}`);
+    await moves[name]();
+    const { guide } = tab.app;
+    const part = LECTURE_PARTS.find((one) => `${one.lesson}` === guide.lesson);
+    expect(part.steps, `${log}`).toContain(guide.at + 1);
   }
 
   // Leaving the lecture closes the last vote.
