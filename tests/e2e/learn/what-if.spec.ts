@@ -2,6 +2,7 @@
 
 import { expect, type Locator, type Page, test } from '@playwright/test';
 import type { WorldState } from '../../../www/shared/generated/api';
+import { expectLegible } from '../support/drawing';
 import { duringWrite, timeOf } from '../support/moment';
 import { face, Playground } from '../support/page';
 import { expectReadable, LOW_PHONES } from '../support/readable';
@@ -243,10 +244,22 @@ test('the first minute’s last screen kills A during a write', async ({ page })
   await page.setViewportSize({ width: 360, height: 640 });
   await page.goto('/');
   const ring = new Playground(page);
-  for (const name of ['Add milk', 'Kill C', 'Add eggs', 'Kill B too', 'Add jam', 'Restart both'])
+  const boxesOfButtons = () =>
+    page
+      .locator('.narration .buttons > *')
+      .evaluateAll((all) => all.map((one) => JSON.stringify(one.getBoundingClientRect())));
+  await expect(ring.button('Add milk')).toBeVisible();
+  const boxes = await boxesOfButtons();
+  for (const name of ['Add milk', 'Kill C', 'Add eggs', 'Kill B too', 'Add jam', 'Restart both']) {
     await ring.button(name).click();
+    expect(await boxesOfButtons(), name).toEqual(boxes);
+  }
   const invitation = ring.button('What if A dies during a write?');
   await expect(invitation).toBeInViewport({ ratio: 0.99, ...SLOW });
+  expect(await boxesOfButtons()).toEqual(boxes);
+  await page.setViewportSize({ width: 320, height: 568 });
+  await expectLegible(page, 'last-screen');
+  expect((await page.locator('.dial').boundingBox())?.height).toBeGreaterThan(140);
   for (const size of [{ width: 667, height: 375 }, ...LOW_PHONES]) {
     await page.setViewportSize(size);
     await expectReadable(page.getByTestId('caption'));

@@ -156,6 +156,7 @@ test('a teacher finds homework and the lecture without unfolding or scrolling', 
 
 test('a teacher jumps to a part of the lecture, looks up a lesson, and resumes', async ({
   page,
+  browser,
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await animations(page, 'skip');
@@ -183,7 +184,7 @@ test('a teacher jumps to a part of the lecture, looks up a lesson, and resumes',
   await button(page, /^Present$/).click();
   expect(await fontSizeOf(wall.locator('.recap li').first())).toBe(size);
   await page.keyboard.press('Escape');
-  const stored = await page.evaluate(() => sessionStorage.getItem('dynamo-playground.lecture'));
+  const stored = await page.evaluate(() => localStorage.getItem('dynamo-playground.lecture'));
   expect(stored).toBe('{"lesson":8,"step":6,"screen":-1}');
   await page.reload();
 
@@ -198,6 +199,17 @@ test('a teacher jumps to a part of the lecture, looks up a lesson, and resumes',
   await expect(button(page, /^Resume at part 7/)).toBeVisible();
   await page.keyboard.press('PageDown');
   await expect(told).toContainText('anti-entropy');
+
+  // A restarted browser has only `localStorage`.
+  const storageState = await page.context().storageState();
+  const restarted = await browser.newPage({ storageState });
+  await restarted.goto(new URL('/?course', page.url()).href);
+  await button(restarted, /^Present a lecture.*left at part 7/).click();
+  await expect(button(restarted, /^Start from the beginning/)).toBeVisible();
+  await button(restarted, /^Resume at part 7/).click();
+  await expect(restarted.locator('.wall .told')).toContainText('anti-entropy');
+  await expect(restarted).toHaveURL(page.url());
+  await restarted.close();
 });
 
 test('a hit of the search opens the screen that it quotes', async ({ page }) => {

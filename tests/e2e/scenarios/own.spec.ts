@@ -102,6 +102,37 @@ test('a mistake stands at its place, and its repair is a key away', async ({ pag
   await expect(editor(page)).toContainText('"w": 3');
 });
 
+test('the editor marks a lesson’s unknown names, and Share links to its start', async ({
+  page,
+}) => {
+  const ring = await Playground.open(page);
+  await write(page);
+  const succeeds = { outcome: { op: 'ann-eggs', is: 'ok' } };
+  const choices = [
+    { text: 'It fails.', when: { not: succeeds } },
+    { text: 'It succeeds.', when: succeeds },
+  ];
+  const ask = { question: 'What happens?', choices, right: 'Right.', wrong: 'Wrong.' };
+  const script = [{ at_ms: 100, put: { as: 'renamed', key: 'cart:ann', value: 'eggs' } }];
+  const guide = [{ say: 'Ann needs a [[quorom]].', at_ms: 500, ask }];
+  await editor(page).press('ControlOrMeta+a');
+  await page.keyboard.insertText(JSON.stringify({ version: 1, until_ms: 900, script, guide }));
+  await expect(page.getByRole('alert')).toContainText([
+    'guide[0].say found the unknown term "quorom"',
+    'guide[0].ask.choices[0].when.not.outcome.op found the unknown request "ann-eggs"',
+    'guide[0].ask.choices[1].when.outcome.op',
+  ]);
+  await expect(shownText(page, '3 unknown names')).toBeVisible();
+
+  await ring.button('Share').click();
+  const link = page.getByRole('textbox', { name: 'link to this lesson' });
+  await expect(link).toHaveValue(/#run=/);
+  const reader = await page.context().newPage();
+  await reader.goto(await link.inputValue());
+  await reader.getByRole('button', { name: /It succeeds/ }).click();
+  await expect(reader.getByRole('region', { name: 'Lesson' })).toContainText('has an error');
+});
+
 test('the ring plays what is written, and a reload keeps the text', async ({ page }) => {
   const ring = await Playground.open(page);
   await write(page);

@@ -222,7 +222,8 @@ class Story {
     const areFallbacks =
       fallbacks.length > 0 && !fallbacks.some((it) => cart.replicas.includes(it));
     if (shortage && areFallbacks && write?.need === w) {
-      return { statement: { is: 'sloppy', fallbacks, w, shortage }, action: restart };
+      const replicas = answers.slice(0, w).flatMap((it) => (it.stands_in_for ? [] : it.node));
+      return { statement: { is: 'sloppy', replicas, fallbacks, w, shortage }, action: restart };
     }
     const nodes = cart.replicas.filter(
       (name) => cart.isUp(name) && answers.some(({ node }) => node === name),

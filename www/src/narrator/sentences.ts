@@ -108,12 +108,13 @@ const SENTENCES: Sentences = {
     const keeps = withVerb(holdersOf(hints), 'stores a hinted replica', 'store hinted replicas');
     return `${detection.routed(route)}. ${keeps} instead. ${saved}`;
   },
-  sloppy: ({ fallbacks, w, shortage, route }) => {
-    const nodes = `fallback ${fallbacks[1] ? 'nodes' : 'node'} ${nodeList(fallbacks)}`;
+  sloppy: ({ replicas, fallbacks, w, shortage, route }) => {
+    const others = replicas.length > 0 ? `${nodeList(replicas)} and ` : '';
+    const nodes = `${others}fallback ${fallbacks[1] ? 'nodes' : 'node'} ${nodeList(fallbacks)}`;
     const refused = `A ${shortage.rival} quorum would have refused`;
     return route
       ? `${detection.routed(route)}. ${refused}, but the sloppy quorum counted ${nodes}.`
-      : `${refused} this write. Dynamo’s sloppy quorum counted the ${nodes} toward W = ${w}.`;
+      : `${refused} this write. Dynamo’s sloppy quorum counted ${nodes} toward W = ${w}.`;
   },
   handoff: ({ holder, owner, reasons = [] }) =>
     reasons.map(detection.dueHint).join(' ') ||

@@ -88,8 +88,15 @@ export type CartStatement =
   | { is: 'paused'; nodes: string[] }
   /** The holders run, and the owners are down. `quorum` were the first W to acknowledge the last write. */
   | { is: 'enough-replicas'; hints: Hint[]; quorum: string[]; route?: Route }
-  /** The last write has succeeded only because these fallback nodes counted toward W. */
-  | { is: 'sloppy'; fallbacks: string[]; w: number; shortage: Shortage; route?: Route }
+  /** The last write has succeeded only because these fallback nodes counted toward W, beside those replicas. */
+  | {
+      is: 'sloppy';
+      replicas: string[];
+      fallbacks: string[];
+      w: number;
+      shortage: Shortage;
+      route?: Route;
+    }
   | ({ is: 'handoff'; reasons?: HintReason[] } & Hint)
   /** `hints` is how many were delivered, if the record tells. */
   | { is: 'handed-off'; hints?: number }

@@ -2,15 +2,17 @@
 
 import type { LitElement } from 'lit';
 import type { App } from '../../state/app';
+import type { Screen } from '../../state/content/format';
 import type { ScenarioJson } from '../../state/content/scenarios';
-import { screensOf } from '../../state/content/screens';
+import { screenOf, screensOf } from '../../state/content/screens';
+import { isSame } from '../../state/same';
 import { pictureOf } from '../../ui/picture';
 import type { StepPictures } from './handout';
 
 type Playground = LitElement & { app?: App; playground: { ready: Promise<void> } };
 
 /** It begins only once it is within the viewport. Its size gives legible text on paper. */
-const HIDDEN = 'position:fixed;top:0;left:0;width:900px;height:500px;opacity:0;pointer-events:none';
+const HIDDEN = 'position:fixed;top:0;left:0;width:900px;height:484px;opacity:0;pointer-events:none';
 const CONTROLS = '.knobs, .controls, .task-controls, .toolbar, .notice, .lag-note, .skipped-time';
 /** A picture is finished once it has stayed the same for this many frames. */
 const STILL_FRAMES = 2;
@@ -40,6 +42,8 @@ async function copyOf({ renderRoot }: Playground, app: App): Promise<string[]> {
   return pictures;
 }
 
+const viewOf = ({ look, table }: Screen) => ({ look, table });
+
 /** Takes the open step from its first screen to its last. */
 async function picturesOfStep(element: Playground, app: App): Promise<StepPictures> {
   const { guide, ui } = app;
@@ -53,6 +57,14 @@ async function picturesOfStep(element: Playground, app: App): Promise<StepPictur
   };
   for (const screen of screensOf(step)) {
     await guide.jump(at, () => [screen]);
+    // The run has moved on only since a question or a task.
+    const isRepeated =
+      screen > (step.ask || step.do ? 1 : 0) &&
+      isSame(viewOf(screenOf(step, screen)), viewOf(screenOf(step, screen - 1)));
+    if (isRepeated) {
+      pictures.screens[screen] = pictures.screens[screen - 1] ?? [];
+      continue;
+    }
     if (screen === 0) await guide.toEnd();
     pictures.screens[screen] = await copy();
     if (screen !== 0 || step.quiz) continue;

@@ -14,14 +14,14 @@ export interface StepPictures {
 }
 
 const STYLE = `
-  @page { margin: 14mm; }
+  @page { margin: 12mm 14mm; }
   body { font: 10.5pt/1.35 system-ui, sans-serif; color: #000; max-width: 182mm; margin: auto; }
   h1 { font-size: 16pt; line-height: 1.2; margin: 0 0 2mm; }
-  ol { padding-left: 6mm; margin: 4mm 0; }
+  ol { padding-left: 6mm; margin: 4mm 0 4mm 2mm; }
   li { margin-bottom: 2.4mm; }
   section { display: flow-root; break-inside: avoid; margin-bottom: 2mm; }
-  figure { float: right; width: 104mm; margin: 0 0 0 4mm; text-align: center; }
-  img { max-width: 100%; zoom: .72; }
+  figure { float: right; width: 104mm; margin: 0 0 0 4mm; }
+  img { display: block; margin: auto; max-width: 100%; zoom: .68; }
   .stop { border-top: .3mm dashed; font-style: italic; margin: 2mm 0; break-after: avoid; }
   ul { list-style: "☐  "; margin: 1mm 0; padding-left: 6mm; }
   ul li { margin: 0; }
