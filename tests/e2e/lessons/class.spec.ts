@@ -128,6 +128,10 @@ test(
     await page.keyboard.press('PageUp');
     await allShow(question, 'milk, eggs', 'What happens this time?');
     await expect(page.getByRole('button', { name: /the eggs.*1 vote\b/ })).toBeVisible();
+    // The answer is hidden again, but its vote stays closed.
+    await page.keyboard.press('PageUp');
+    await expect(page.locator('.why2')).toBeHidden();
+    await expect(answers).toBeHidden();
     await speaker.keyboard.press('PageUp');
     await allShow(intro, 'milk');
     await page.reload();
@@ -218,7 +222,8 @@ test('a phone votes, plays the wall’s run, and returns', phones, async ({ page
   await expect(shownText(page, '1 of 1 voted')).toBeVisible();
 
   await page.keyboard.press('o');
-  await page.getByRole('alert').filter({ hasText: 'Close the vote' }).getByRole('button').click();
+  await page.getByRole('button', { name: 'Back to lesson 2' }).click();
+  await expect(shownText(page, '1 of 1 voted')).toBeVisible(soon);
 
   // Closed, the vote shows its counts; then the run answers, and is played to its end.
   await page.keyboard.press('PageDown');

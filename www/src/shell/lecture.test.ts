@@ -27,6 +27,15 @@ function screenOf(app: App): string {
   return slideOfLecture(app) ?? `${lesson}.${at + 1} ${place}`;
 }
 
+function stubLocalStorage(): void {
+  const items = new Map<string, string>();
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: items.set.bind(items),
+  });
+  onTestFinished(() => void vi.unstubAllGlobals());
+}
+
 async function present(name: string) {
   const tab = await openTab();
   teachingOf(tab.app.ui)
@@ -134,6 +143,9 @@ test.each(Object.entries(JSON.parse(readFileSync(BOOKMARKS, 'utf8'))))(
     const items = new Map([['dynamo-playground.lecture', JSON.stringify(stored)]]);
     tabMemory().store = { getItem: (key) => items.get(key) ?? null, setItem() {} };
     onTestFinished(() => void Object.assign(tabMemory(), { store: null }));
+    // Releases up to 0.13.0 stored it only in the tab.
+    stubLocalStorage();
+    Object.assign(app.ui, { isWhole: true });
     await resumeLecture(app, lectureBookmark(app.ui));
     expect([screenOf(app), app.guide.isPresented]).toEqual([screen, true]);
   },
@@ -222,12 +234,7 @@ test('Back keeps its place, until it moves on from where Back has led', async ()
 });
 
 test('a new tab offers to resume it, beside starting anew', async () => {
-  const items = new Map<string, string>();
-  vi.stubGlobal('localStorage', {
-    getItem: (key: string) => items.get(key) ?? null,
-    setItem: items.set.bind(items),
-  });
-  onTestFinished(() => void vi.unstubAllGlobals());
+  stubLocalStorage();
   const [first, second] = [await presentRendered(), await presentRendered()];
   for (const { app } of [first, second]) Object.assign(app.ui, { isWhole: true });
   await resumeLecture(first.app, { lesson: 4, step: 2 });

@@ -56,6 +56,7 @@ class FakeRun implements Run {
   };
   holds = async (all: readonly Predicate[]) =>
     all.map((one) => (one as { after: number }).after <= this.at);
+  unknownNames = async () => [];
   foresee = async () => null;
   isWaiting = () => false;
   showTable = () => {};
