@@ -57,6 +57,17 @@ test('a write is drawn as it happens, and shows no latency', () =>
     expect(caption(one)).toMatch(/^Ann’s read of cart:ann succeeded: A and [BC] responded/);
   }));
 
+test('a skipped write has the same hops and outcome, within the time of one flight', () =>
+  withCart(async (one) => {
+    const { ring, world } = one;
+    const op = await pauseAfter(one, 1);
+    const skippedAt = world.scheduler.now;
+    await one.run('skip', () => ring.held.skip());
+    await finish(one);
+    expect([op.outcome, ring.held.hops, holdersOf(one, 'milk')]).toEqual(['ok', 2, [...'ABC']]);
+    expect(world.scheduler.now - skippedAt).toBeLessThan(FLIGHT_MS);
+  }));
+
 test('a paused write leaves the ring healthy, until a node is killed', () =>
   withCart(async (one) => {
     const status = () => one.ring.health.situation()?.report.health.status;

@@ -205,7 +205,7 @@ test('a teacher jumps to a part of the lecture, looks up a lesson, and resumes',
   const restarted = await browser.newPage({ storageState });
   await restarted.goto(new URL('/?course', page.url()).href);
   await button(restarted, /^Present a lecture.*left at part 7/).click();
-  await expect(button(restarted, /^Start from the beginning/)).toBeVisible();
+  await expect(button(restarted, /^Start anew/)).toBeVisible();
   await button(restarted, /^Resume at part 7/).click();
   await expect(restarted.locator('.wall .told')).toContainText('anti-entropy');
   await expect(restarted).toHaveURL(page.url());

@@ -238,9 +238,7 @@ test('a new tab offers to resume it, beside starting anew', async () => {
   const [first, second] = [await presentRendered(), await presentRendered()];
   for (const { app } of [first, second]) Object.assign(app.ui, { isWhole: true });
   await resumeLecture(first.app, { lesson: 4, step: 2 });
-  expect(textOf(lectureSlide(second.app, 'outline'))).toMatch(
-    /Resume at part 4\s*Start from the beginning$/,
-  );
+  expect(textOf(lectureSlide(second.app, 'outline'))).toMatch(/Resume at part 4\s*Start anew$/);
   await clickOn(second.app);
   expect(screenOf(second.app)).toBe(screenOf(first.app));
 });

@@ -27,7 +27,7 @@ function outline(app: Deps): TemplateResult {
     bookmark &&
     html`<div class="offers"><button class="go" @click=${() => ui.guard(resumeLecture(app, bookmark))}
       >Resume at ${nameOf(bookmark)}</button>
-      <button class="btn" @click=${() => startLecture(app)}>Start from the beginning</button></div>`;
+      <button class="btn" @click=${() => startLecture(app)}>Start anew</button></div>`;
   return html`<h2 class="question" data-announce>How Amazon’s Dynamo keeps a cart writeable</h2>
     <p class="told">Its machines are called nodes.</p>
     <ol class="lecture-slide" data-announce>${LECTURE_PARTS.map(entry)}</ol>${resume}`;
