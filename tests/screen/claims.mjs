@@ -118,13 +118,13 @@ const CLAIMS = {
   returning: (truth, { node, suspecters }) =>
     isUp(truth)(node) && same(suspecters, suspectersOf(truth, node)),
   paused: (truth, { nodes }) => nodes.every((name) => truth.nodes[name].state === 'paused'),
-  'enough-replicas': (truth, { hints, nodes, n }) =>
+  'enough-replicas': (truth, { hints, quorum }) =>
     isSavedWith(truth, hints) &&
-    n === truth.n &&
-    nodes.length >= truth.w &&
-    nodes.every((name) => truth.replicas.includes(name) && isUp(truth)(name)),
-  sloppy: (truth, { fallbacks, w, shortage }) =>
+    new Set(quorum).size === truth.w &&
+    truth.replicas.filter(isUp(truth)).length >= truth.w,
+  sloppy: (truth, { replicas, fallbacks, w, shortage }) =>
     isSavedWith(truth, []) &&
+    new Set([...replicas, ...fallbacks]).size === w &&
     w === truth.w &&
     isShort(truth, shortage) &&
     fallbacks.every((name) => !truth.replicas.includes(name)),
