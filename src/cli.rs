@@ -3,17 +3,17 @@
 //! Exit status: 0 when all that was expected came true, 1 when something did not, 2 when the input
 //! was bad or the run needs too much memory.
 
-use std::io::{self, BufWriter, ErrorKind, Read, Write};
+use std::io::{self, BufWriter, ErrorKind, Write};
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use clap::{Parser, Subcommand, ValueEnum};
-use dynamo_playground::settings::bad_input::BadInput;
 use dynamo_playground::sim::experiment::runner::{self, Options};
 use dynamo_playground::sim::experiment::staleness::ENVIRONMENTS;
 use dynamo_playground::sim::report::{self, Report, Verdict};
-use dynamo_playground::sim::scenario::{Scenario, bytes};
+use dynamo_playground::sim::scenario::Scenario;
 use dynamo_playground::sim::world::World;
+use input::read;
 use progress::Progress;
 
 /// Simulate Amazon's Dynamo (SOSP 2007): run whole rings deterministically in virtual time.
@@ -121,6 +121,7 @@ enum Experiment {
 mod bench;
 mod experiments;
 mod futures;
+mod input;
 mod memory;
 mod progress;
 mod search;
@@ -187,19 +188,6 @@ fn run(file: &Path, json: bool, paranoid: bool) -> ExitCode {
     }
     verdict.complaints.iter().for_each(|complaint| say(complaint));
     if verdict.is_ok() { ExitCode::SUCCESS } else { ExitCode::from(FAILED) }
-}
-
-fn read(file: &Path) -> Result<String, BadInput> {
-    let (name, bytes) = if file == Path::new("-") {
-        let mut bytes = Vec::new();
-        ("standard input".into(), io::stdin().lock().read_to_end(&mut bytes).map(|_| bytes))
-    } else {
-        (file.display().to_string(), std::fs::read(file))
-    };
-    let read = bytes.map_err(|error| {
-        BadInput::new(&name, error.to_string(), "a readable file, or - for standard input")
-    })?;
-    bytes::decode(&name, &read)
 }
 
 /// Runs to the end in slices, and reports progress after each.

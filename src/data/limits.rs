@@ -19,6 +19,8 @@ pub const REPLICAS_MAX: usize = 16;
 pub const FRAME_BYTES_MAX: usize = 1_310_720;
 /// The most keys in one page of an export.
 pub const PAGE_KEYS_MAX: u32 = 1_000;
+/// The largest scenario file, in bytes: 500 MiB, which is about the longest string of JavaScript.
+pub const SCENARIO_BYTES_MAX: u64 = 524_288_000;
 /// The longest simulated run, in milliseconds.
 pub const UNTIL_MS_MAX: u64 = 36_000_000;
 /// The most positions in a hash space with given numbers.

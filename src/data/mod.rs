@@ -2,7 +2,8 @@
 
 pub(crate) mod balance;
 pub(crate) mod hash_space;
-pub(crate) mod limits;
+#[doc(hidden)]
+pub mod limits;
 pub mod merkle;
 pub mod partitioning;
 pub mod plan;

@@ -170,7 +170,7 @@ fn walk(
 ) -> Vec<api::Walk> {
     let homes = world.ring().homes(partition).len();
     let by_belief = |node: NodeId| {
-        let coordinator = world.ops().iter().rev().find(|op| op.key == *key)?.coordinator?;
+        let coordinator = world.ops_of(key).next_back()?.1.coordinator?;
         let view = world.view(coordinator)?;
         let has_stand_ins = world.setup().config.quorum.puts_to_stand_ins();
         let is_suspected = |other| view.is_suspected(other);
@@ -213,12 +213,11 @@ pub fn holders<'w>(world: &'w World, key: &Key, partition: PartitionId) -> Vec<H
     for (place, node) in (1..).zip(listed.into_iter().chain(unlisted.into_iter().flatten())) {
         let place = (place <= replicas).then_some(place);
         let holder = |hint_for, siblings: &'w Siblings| Holder { node, place, hint_for, siblings };
-        let replica = world.replicas(node).into_iter().find(|&(held, _)| held == key);
-        if let Some((_, siblings)) = replica {
+        if let Some(siblings) = world.replica(node, key) {
             holders.push(holder(None, siblings));
         }
-        for (target, held, siblings) in world.hints(node) {
-            if held == key {
+        for (target, hints) in world.hint_store(node).targets() {
+            if let Some(siblings) = hints.get(key) {
                 holders.push(holder(Some(target), siblings));
             }
         }

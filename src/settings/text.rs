@@ -9,6 +9,11 @@ use super::hand::strict;
 use super::json::Json;
 use crate::base::map::Map;
 
+/// The most entries of any list.
+pub const LIST_MAX: usize = 100_000;
+/// The most numbers, strings, lists and objects together: fifty for each entry of a full script.
+const VALUES_MAX: usize = 50 * LIST_MAX;
+
 /// The JSON that `text` is. A name that an object has twice is refused: readers of JSON differ in
 /// which of the two they take.
 pub fn parse(text: &str) -> Result<Json, BadInput> {
@@ -21,7 +26,7 @@ pub fn parse(text: &str) -> Result<Json, BadInput> {
     let json = Strict(&mut progress).deserialize(&mut from);
     let json = json.and_then(|json| from.end().map(|()| json));
     let json = json.map_err(|error| not_json(&error, &text))?;
-    progress.twice.map_or(Ok(json), |path| Err(twice(&path)))
+    progress.refusal.map_or(Ok(json), Err)
 }
 
 fn twice(path: &str) -> BadInput {
@@ -61,9 +66,23 @@ pub fn push_name(path: &mut String, name: &str) {
 struct Progress {
     /// The path of what it is reading.
     path: String,
-    /// The path of the first name that an object has twice. Noted, not thrown: an error of one's
-    /// own would bring the parser's search for line and column in its text into the module.
-    twice: Option<String>,
+    /// The first name that an object has twice, or the first limit exceeded. From then on, values
+    /// are dropped as they are read. Noted, not thrown: an error of one's own would bring the
+    /// parser's search for line and column in its text into the module.
+    refusal: Option<BadInput>,
+    values: usize,
+}
+
+impl Progress {
+    /// Counts a value, and returns whether to keep it.
+    fn keeps_value(&mut self) -> bool {
+        self.values += 1;
+        if self.values == VALUES_MAX {
+            let found = format!("more than {VALUES_MAX} JSON values");
+            self.refusal.get_or_insert(BadInput::new("", found, format!("up to {VALUES_MAX}")));
+        }
+        self.refusal.is_none()
+    }
 }
 
 /// Reads a value, and knows where it is.
@@ -110,13 +129,22 @@ impl<'de> Visitor<'de> for Strict<'_> {
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut seq: A) -> Result<Json, A::Error> {
         let (mut list, length) = (Vec::new(), self.0.path.len());
+        let mut count = 0;
         loop {
-            self.0.path.push_str(&format!("[{}]", list.len()));
+            self.0.path.push_str(&format!("[{count}]"));
             let Some(json) = seq.next_element_seed(Strict(self.0))? else { break };
             self.0.path.truncate(length);
-            list.push(json);
+            count += 1;
+            if count <= LIST_MAX && self.0.keeps_value() {
+                list.push(json);
+            }
         }
         self.0.path.truncate(length);
+        if count > LIST_MAX {
+            let allowed = format!("a list of up to {LIST_MAX} entries");
+            let refusal = BadInput::new(&self.0.path, format!("a list of {count}"), allowed);
+            self.0.refusal.get_or_insert(refusal);
+        }
         Ok(Json::List(list))
     }
 
@@ -126,11 +154,13 @@ impl<'de> Visitor<'de> for Strict<'_> {
         let mut places = Map::default();
         while let Some(name) = map.next_key::<String>()? {
             push_name(&mut self.0.path, &name);
-            if places.insert(name.clone(), object.len()).is_some() {
-                self.0.twice.get_or_insert_with(|| self.0.path.clone());
+            if self.0.refusal.is_none() && places.insert(name.clone(), object.len()).is_some() {
+                self.0.refusal = Some(twice(&self.0.path));
             }
             let json = map.next_value_seed(Strict(self.0))?;
-            object.push((name, json));
+            if self.0.keeps_value() {
+                object.push((name, json));
+            }
             self.0.path.truncate(length);
         }
         Ok(Json::Object(object))

@@ -60,6 +60,14 @@ impl Setup {
         })
     }
 
+    /// Adds an entry after all that happen no later, and returns its index.
+    pub(crate) fn insert(&mut self, entry: Entry) -> usize {
+        let index = self.script.partition_point(|other| other.at <= entry.at);
+        self.until = self.until.max(entry.at);
+        self.script.insert(index, entry);
+        index
+    }
+
     /// When two runs part: until then the same happens in both. The beginning, where it is not the
     /// same ring.
     pub fn parts_from(&self, other: &Setup) -> Instant {

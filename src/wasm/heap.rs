@@ -7,6 +7,8 @@
 use std::alloc::Layout;
 use std::arch::wasm32::{memory_grow, memory_size};
 use std::ptr::NonNull;
+use std::sync::atomic::Ordering::Relaxed;
+use std::sync::atomic::{AtomicBool, AtomicUsize};
 
 use talc::base::Talc;
 use talc::base::binning::Binning;
@@ -15,12 +17,25 @@ use talc::source::Source;
 use talc::wasm::WasmBinning;
 
 const PAGE_BYTES: usize = 1 << 16;
-/// One page short of 4 GiB, so that the end of the heap has an address.
-const PAGES_MAX: usize = (1 << 16) - 1;
+/// By default one page short of 4 GiB, so that the end of the heap has an address.
+static PAGES_MAX: AtomicUsize = AtomicUsize::new((1 << 16) - 1);
+static IS_EXHAUSTED: AtomicBool = AtomicBool::new(false);
 
 #[global_allocator]
 static ALLOCATOR: TalcSyncCell<Geometric, WasmBinning> =
     TalcSyncCell::new_wasm(Geometric { heap_end: None });
+
+/// Makes every allocation fail that would grow the memory beyond `bytes`.
+#[cfg(feature = "world")]
+pub(super) fn limit(bytes: usize) {
+    PAGES_MAX.store(bytes / PAGE_BYTES, Relaxed);
+}
+
+/// Returns whether an allocation has failed.
+#[cfg(feature = "world")]
+pub(super) fn is_exhausted() -> bool {
+    IS_EXHAUSTED.load(Relaxed)
+}
 
 /// Grows the memory by an eighth at a time.
 #[derive(Debug)]
@@ -52,8 +67,9 @@ fn grow(needed: usize) -> Option<(*mut u8, usize)> {
     // A failed attempt costs several garbage collections, so the last few percent stay unused.
     let needed = needed.max(size / 32);
     let mut pages = needed.max(size / 8);
-    while size + pages > PAGES_MAX || memory_grow::<0>(pages) == usize::MAX {
+    while size + pages > PAGES_MAX.load(Relaxed) || memory_grow::<0>(pages) == usize::MAX {
         if pages == needed {
+            IS_EXHAUSTED.store(true, Relaxed);
             return None;
         }
         pages = needed.max(pages / 2);

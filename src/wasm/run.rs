@@ -4,7 +4,7 @@
 use wasm_bindgen::prelude::*;
 
 use crate::sim::report::{self, Report};
-use crate::sim::scenario::{Scenario, bytes};
+use crate::sim::scenario::Scenario;
 use crate::sim::world::World;
 use crate::wasm::said;
 
@@ -23,11 +23,6 @@ impl Run {
         let scenario = Scenario::from_json(scenario).map_err(said)?;
         let world = World::without_log(scenario.setup());
         Ok(Run { scenario, world })
-    }
-
-    /// Decodes the file `name` as UTF-8 or UTF-16, or throws.
-    pub fn decode(name: &str, bytes: &[u8]) -> Result<String, JsError> {
-        bytes::decode(name, bytes).map_err(said)
     }
 
     /// Describes how far the run is.

@@ -16,12 +16,12 @@ use crate::sim::op::Outcome;
 use crate::sim::plan::Plan;
 use crate::sim::report::Report;
 use crate::sim::scenario::warnings::warnings;
-use crate::sim::scenario::{Scenario, bytes, place};
+use crate::sim::scenario::{Scenario, place};
 use crate::sim::timeline::{StepKind, Timeline, beats};
 use crate::sim::why::About;
 use crate::sim::world::World;
 use crate::sim::world::answer::holds;
-use crate::wasm::{frame, said, to_js};
+use crate::wasm::{frame, heap, said, to_js};
 
 mod health;
 mod replay;
@@ -52,9 +52,16 @@ impl Sim {
         Ok(Sim { timeline, frame: Vec::new(), since: Since::default() })
     }
 
-    /// The text of a file; throws where it has none. `name` is what the file is called.
-    pub fn decode(name: &str, bytes: &[u8]) -> Result<String, JsError> {
-        bytes::decode(name, bytes).map_err(said)
+    /// Makes the module trap instead of growing its memory beyond `bytes`.
+    #[wasm_bindgen(js_name = limitMemory)]
+    pub fn limit_memory(bytes: usize) {
+        heap::limit(bytes);
+    }
+
+    /// Returns whether an allocation has failed, which explains a trap.
+    #[wasm_bindgen(js_name = isOutOfMemory)]
+    pub fn is_out_of_memory() -> bool {
+        heap::is_exhausted()
     }
 
     /// What is wrong with the text of a scenario, and where; see the module `place`.
@@ -183,6 +190,16 @@ impl Sim {
         let until_ms = self.timeline.scenario().setup().until.as_ms_f64();
         frame::fill(self.timeline.world(), until_ms, &mut self.frame);
         js_sys::Float64Array::from(self.frame.as_slice())
+    }
+
+    /// Returns the virtual time.
+    pub fn now(&self) -> f64 {
+        self.world().now().as_ms_f64()
+    }
+
+    /// Returns when the scenario ends.
+    pub fn until(&self) -> f64 {
+        self.timeline.scenario().until().as_ms_f64()
     }
 
     /// 16 hex digits.

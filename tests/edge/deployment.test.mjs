@@ -125,7 +125,11 @@ test('a simulation stops at its memory limit, and the next one runs', async (t) 
   const { url } = await deploy(t);
   const headers = { Authorization: `Bearer ${SECRET}` };
   const run = (body) => fetch(`${url}/run`, { method: 'POST', headers, body });
-  const large = await run(readFileSync(inRoot('tests/fixtures/limits/too-large.json')));
-  assert.match(`${large.status} ${await large.text()}`, /^503 .*the memory limit was reached/);
+  const growing = readFileSync(inRoot('tests/fixtures/limits/too-large.json'));
+  const largeAtOnce = '{"version":1,"config":{"nodes":10000},"until_ms":0}';
+  for (const scenario of [growing, largeAtOnce]) {
+    const large = await run(scenario);
+    assert.match(`${large.status} ${await large.text()}`, /^503 .*the memory limit was reached/);
+  }
   assert.equal((await run('{"version":1,"until_ms":100}')).status, 200);
 });

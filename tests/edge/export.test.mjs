@@ -47,7 +47,7 @@ test('an import can be repeated in any encoding, and exports as it was', async (
   for (const input of [
     SAMPLE + SAMPLE,
     windows,
-    Buffer.from(windows, 'utf16le'),
+    Buffer.from(windows.replace('ë', '\\u00eb'), 'utf16le'),
     gzipSync(SAMPLE),
   ]) {
     assert.match((await ring(client, ['import'], { input })).stderr, / 0 versions written/);
@@ -82,7 +82,7 @@ test('invalid input is refused with its line, and nothing is written', async (t)
     [SAMPLE.replace(/.*twins.*\n/, ''), /line 7: expected 6 keys, but found 5.* delete its header/],
     [gzipSync(SAMPLE).subarray(0, -9), /damaged or incomplete gzip file/],
     [Buffer.from('fd377a585a0000', 'hex'), /compressed with xz; pipe .*xz -dc/],
-    [Buffer.from(SAMPLE.replace('ë', '├½'), 'utf16le'), /line 2: .*garbled.*CP437/],
+    [Buffer.from(`\ufeff${SAMPLE.replace('ë', '├½')}`, 'utf16le'), /line 2: .*garbled.*CP437/],
     [SAMPLE.replace('"version":1', '"version":2'), /line 1: .*newer release/],
     [SAMPLE.replace('"value":"one"', '"valu":"one"'), /line 3: a version has no field "valu"/],
     [SAMPLE.replace('/wA=', '?'), /line 7: "key_base64" is not valid base64/],

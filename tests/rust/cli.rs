@@ -193,16 +193,14 @@ fn bad_input_exits_2_with_path_found_and_allowed_and_nothing_on_standard_output(
 }
 
 /// `text` as bytes, in the encodings in which people's programs save it.
-fn saved(text: &str) -> [(&'static str, Vec<u8>); 6] {
+fn saved(text: &str) -> [(&'static str, Vec<u8>); 4] {
     let utf_16 =
         |text: &str, bytes: fn(u16) -> [u8; 2]| text.encode_utf16().flat_map(bytes).collect();
     let marked = format!("\u{feff}{text}");
     [
         ("UTF-8", text.into()),
         ("UTF-8 with a mark", marked.clone().into()),
-        ("UTF-16, low byte first", utf_16(text, u16::to_le_bytes)),
         ("UTF-16, low byte first, with a mark", utf_16(&marked, u16::to_le_bytes)),
-        ("UTF-16, high byte first", utf_16(text, u16::to_be_bytes)),
         ("UTF-16, high byte first, with a mark", utf_16(&marked, u16::to_be_bytes)),
     ]
 }
@@ -225,22 +223,25 @@ fn a_scenario_is_read_in_every_encoding_that_people_save_it_in() {
 }
 
 #[test]
-fn bytes_that_are_no_text_are_bad_input_with_their_place() {
-    let rows: [(&[u8], &str); 4] = [
-        (b"{ \xff }", "line 1, column 3: found the byte 0xFF, which is not valid UTF-8"),
-        (
-            b"{\n  \"caf\xe9\": 1 }",
-            "line 2, column 7: found the byte 0xE9, which is not valid UTF-8",
-        ),
-        (b"{\0 \0\0", "line 1, column 3: found an incomplete UTF-16 character at the end"),
-        (b"\xff\xfe{\0\n\0\0\xd8 \0", "line 2, column 1: found an unpaired UTF-16 surrogate"),
-    ];
-    for (bytes, said) in rows {
+fn bytes_that_are_no_text_are_bad_input() {
+    // Latin-1, UTF-16 without a mark, and an unpaired surrogate.
+    for bytes in [&b"{ \"caf\xe9\": 1 }"[..], b"{\0}\0", b"\xff\xfe{\0\0\xd8 \0"] {
         let output = run_bytes(bytes, &["run", "-"]);
         assert_eq!((output.status.code(), out(&output)), (Some(2), ""));
-        let said = format!("standard input, {said}");
-        assert!(err(&output).starts_with(&said), "{}", err(&output));
+        let said = "standard input: found bytes that are not text, allowed text in UTF-8";
+        assert!(err(&output).starts_with(said), "{}", err(&output));
     }
+}
+
+#[test]
+fn a_file_that_is_too_large_is_refused_unread() {
+    let path = std::env::temp_dir().join(format!("dynamo-large-{}.json", std::process::id()));
+    let file = std::fs::File::create(&path).expect("a scratch file");
+    file.set_len((500 << 20) + 1).expect("a sparse file");
+    let output = run(&["run", path.to_str().expect("text"), "--max-memory", "16"]);
+    std::fs::remove_file(path).expect("it is there");
+    assert_eq!(output.status.code(), Some(2));
+    assert!(err(&output).contains("allowed a file of up to 500 MiB"), "{}", err(&output));
 }
 
 #[test]

@@ -11,7 +11,7 @@ import { inRoot, modules, root, wasmFile } from './paths.mjs';
 const FOLDER = inRoot('target/edge');
 const INPUTS = ['www', 'package.json', 'package-lock.json', 'tools/lib/edge.mjs'];
 /** These packages have hundreds of modules, and a program starts sooner if it contains them. */
-const IN_ONE_FILE = { noExternal: ['hono', '@hono/node-server', 'zod'] };
+const IN_ONE_FILE = { noExternal: ['@exodus/bytes', 'hono', '@hono/node-server', 'zod'] };
 /** Nobody plays hostile runs at the edge. */
 const WASM = modules.filter(({ feature }) => feature !== 'swarm').map(wasmFile);
 

@@ -41,7 +41,7 @@ async function bundle(name, entry, { minify = false, plugins = [] }) {
     configFile: false,
     logLevel: 'warn',
     plugins,
-    ssr: { noExternal: /quickjs/ },
+    ssr: { noExternal: /quickjs|@exodus/ },
     build: {
       ssr: true,
       outDir: FOLDER,

@@ -1,5 +1,7 @@
 /** Sends a request to one node after another, and classifies its failure. */
 
+import { sleep } from '../shared/sleep.js';
+
 /** A request that failed. */
 export class DynamoError extends Error {
   override readonly name = 'DynamoError';
@@ -76,7 +78,7 @@ export class Failover {
       const previous = failures.get(index);
       const waitMs = (previous?.retryAt ?? 0) - performance.now();
       const isSkipped = previous !== undefined && waitMs > RETRY_AFTER_MAX_MS;
-      if (waitMs > 0 && !isSkipped) await pause(Math.ceil(waitMs), request.signal);
+      if (waitMs > 0 && !isSkipped) await sleep(Math.ceil(waitMs), request.signal);
       if (request.signal?.aborted) {
         throw new DynamoError('The request was aborted.', definite, 0, {
           cause: request.signal.reason,
@@ -97,7 +99,7 @@ export class Failover {
         const effect = definite ? '' : ' (the write may have taken effect)';
         throw new DynamoError(`${node}: ${message}${effect}`, definite, status, { cause });
       }
-      if (attempt % length === 0) await pause(backoffMs(attempt / length), request.signal);
+      if (attempt % length === 0) await sleep(backoffMs(attempt / length), request.signal);
     }
   }
 
@@ -162,17 +164,3 @@ const isRetriable = (status: number): boolean => status === 0 || status === 429 
 /** Exponential backoff with jitter. */
 const backoffMs = (round: number): number =>
   Math.min(PAUSE_MAX_MS, FIRST_PAUSE_MS * 2 ** (round - 1)) * (0.5 + Math.random() / 2);
-
-/** An abort ends the pause early. */
-function pause(ms: number, signal?: AbortSignal): Promise<void> {
-  return new Promise((resolve) => {
-    if (signal?.aborted) return resolve();
-    const end = () => {
-      clearTimeout(timer);
-      signal?.removeEventListener('abort', end);
-      resolve();
-    };
-    const timer = setTimeout(end, ms);
-    signal?.addEventListener('abort', end);
-  });
-}

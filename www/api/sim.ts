@@ -2,7 +2,6 @@
 
 import initWorld, { Sim } from '../pkg/dynamo_playground.js';
 import initSwarm, { Run } from '../pkg/dynamo_swarm.js';
-import { FrameHead } from '../pkg/frame.js';
 import type {
   KeyView,
   LogEvent,
@@ -12,6 +11,7 @@ import type {
   WorldState,
 } from '../shared/generated/api.js';
 import type { EntryForm, PredicateForm, Scenario } from '../shared/generated/scenario.js';
+import { sleep } from '../shared/sleep.js';
 import { loader } from './wasm.js';
 
 export type { KeyView, LogEvent, OpView, Outcomes, RingHealth, Scenario, WorldState };
@@ -77,7 +77,7 @@ export async function run(
     let yieldedAt = performance.now();
     while (!running.play(SLICE_EVENTS)) {
       if (performance.now() - yieldedAt < YIELD_INTERVAL_MS) continue;
-      await new Promise((resolve) => setTimeout(resolve));
+      await sleep(0);
       signal?.throwIfAborted();
       yieldedAt = performance.now();
     }
@@ -96,22 +96,21 @@ export async function simulate(scenario: Scenario | string): Promise<Simulation>
     if (!open) throw new Error('this simulation has been disposed');
     return open;
   };
-  const header = (field: FrameHead): number => sim().frame()[field] ?? 0;
   const clamp = (ms: number): number => {
-    if (typeof ms === 'number' && ms >= 0) return Math.min(ms, header(FrameHead.Until));
+    if (typeof ms === 'number' && ms >= 0) return Math.min(ms, sim().until());
     throw new RangeError(`time: found ${ms}, allowed a number of milliseconds from 0`);
   };
   const step = (kind = 'event'): boolean => {
-    const end = header(FrameHead.Until);
+    const end = sim().until();
     const hasMoved = sim().step(String(kind));
     // The engine itself would go on past the scenario's end.
-    if (header(FrameHead.Now) <= end) return hasMoved;
+    if (sim().now() <= end) return hasMoved;
     sim().seek(end);
     return false;
   };
   return {
     get now() {
-      return header(FrameHead.Now);
+      return sim().now();
     },
     command: (command) => sim().command(textOf(command)),
     step,

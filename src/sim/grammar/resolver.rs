@@ -23,12 +23,32 @@ pub struct OpInfo {
 pub struct Ops {
     indexes: Map<String, usize>,
     infos: Vec<OpInfo>,
+    /// For each letter, a number below which all names are taken.
+    first_free: Map<char, u64>,
 }
 
 impl Ops {
     pub fn insert(&mut self, name: String, info: OpInfo) {
         self.indexes.insert(name, self.infos.len());
         self.infos.push(info);
+    }
+
+    /// Undoes the latest [`Self::insert`], which added `name`.
+    pub(crate) fn remove_last(&mut self, name: &str) {
+        self.indexes.remove(name);
+        self.infos.pop();
+    }
+
+    /// Returns the first of `p1`, `p2` and so on that no operation has.
+    pub(crate) fn free_name(&mut self, letter: char) -> String {
+        let number = self.first_free.or_insert_with(letter, || 1);
+        loop {
+            let name = format!("{letter}{number}");
+            if !self.indexes.contains_key(&name) {
+                return name;
+            }
+            *number += 1;
+        }
     }
 
     pub fn get(&self, name: &str) -> Option<&OpInfo> {

@@ -1,5 +1,6 @@
 //! Of versions that stand side by side none covers another.
 
+use crate::base::blob::Key;
 use crate::data::version::{Causality, Siblings, Versioning};
 use crate::sim::disk::Disk;
 use crate::sim::oracle::owed::Owed;
@@ -32,6 +33,11 @@ impl Antichain {
                 return;
             }
         }
+    }
+
+    /// Returns whether [`Self::look`] would find the first violation at this key.
+    pub(super) fn is_newly_broken(&self, key: &Key, disk: &Disk) -> bool {
+        self.broken.is_none() && disk.copies_of(key).any(|siblings| !is_antichain(siblings))
     }
 
     pub fn check(&self, owed: &Owed) -> Check {

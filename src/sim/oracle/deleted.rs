@@ -1,5 +1,6 @@
 //! What was deleted, and whose tombstone was forgotten, does not rise again.
 
+use crate::base::blob::Key;
 use crate::data::version::{Clock, Record, Version, Versioning};
 use crate::sim::disk::Disk;
 use crate::sim::oracle::owed::{Acknowledged, Owed};
@@ -35,6 +36,10 @@ pub fn has_older<'r>(
     copies.any(|held| held.versions().iter().any(is_older))
 }
 
+fn is_back(past: &Past, key: &Key, forgotten: &[Acknowledged], disk: &Disk) -> bool {
+    forgotten.iter().any(|old| has_older(past, disk.copies_of(key), &old.version.clock))
+}
+
 #[derive(Clone, Debug, Default)]
 pub struct Deleted {
     broken: Option<Broken>,
@@ -47,9 +52,7 @@ impl Deleted {
             return;
         }
         for (key, forgotten) in owed.all_reaped() {
-            let is_back =
-                |old: &Acknowledged| has_older(past, disk.copies_of(key), &old.version.clock);
-            if forgotten.iter().any(is_back) {
+            if is_back(past, key, forgotten, disk) {
                 let what = format!(
                     "{key:?} reappeared after it was deleted and its tombstone was \
                      garbage-collected"
@@ -58,6 +61,11 @@ impl Deleted {
                 return;
             }
         }
+    }
+
+    /// Returns whether [`Self::look`] would find the first violation at this key.
+    pub(super) fn is_newly_broken(&self, past: &Past, owed: &Owed, key: &Key, disk: &Disk) -> bool {
+        self.broken.is_none() && is_promised(past) && is_back(past, key, owed.reaped_of(key), disk)
     }
 
     pub fn check(&self, past: &Past, owed: &Owed) -> Check {

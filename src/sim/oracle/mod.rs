@@ -7,6 +7,7 @@
 
 pub mod antichain;
 pub(crate) mod availability;
+mod changes;
 pub mod conduct;
 pub mod contexts;
 pub mod deleted;
@@ -25,6 +26,7 @@ use crate::protocol::message::{Stored, Write};
 use crate::sim::causality::{Shown, Unseen, Wrongs};
 use crate::sim::disk::Disk;
 use antichain::Antichain;
+use changes::Changes;
 use conduct::Conduct;
 use contexts::Contexts;
 use deleted::Deleted;
@@ -147,6 +149,7 @@ pub struct Oracle {
     armed: [Option<Instant>; RULES.len()],
     conduct: Conduct,
     versions_made: u64,
+    changes: Changes,
 }
 
 impl Oracle {
@@ -164,6 +167,7 @@ impl Oracle {
             armed: [None; RULES.len()],
             conduct: Conduct::new(config.request_timeout),
             versions_made: 0,
+            changes: Changes::Unknown,
         }
     }
 
@@ -209,6 +213,7 @@ impl Oracle {
     ) {
         let new = Acknowledged { version: version.clone(), asked_at, at: moment.at, copies: w };
         self.owed.on_acknowledged(key, new);
+        self.on_change(key);
         self.pasts.truth.on_acknowledged(key, version.dot, moment.at);
         self.dots.on_dot(moment, &self.past, key, version);
     }
@@ -255,6 +260,13 @@ impl Oracle {
 
     pub fn on_write(&mut self, before: &Stored, write: &Write) {
         self.pasts.truth.on_write(before, write);
+        if let Write::Record { key, .. }
+        | Write::RecordGone { key }
+        | Write::Hint { key, .. }
+        | Write::HintGone { key, .. } = write
+        {
+            self.on_change(key);
+        }
         // Whoever forgets a tombstone that it refuses the past of was told that all agree.
         if let Write::RecordGone { key } = write
             && let Some(tombstone) = before.graves.get(key)
@@ -283,6 +295,7 @@ impl Oracle {
             deleted::has_older(&self.past, copies, clock)
         });
         self.owed.on_reaped(at, key, clock, is_kept);
+        self.on_change(key);
     }
 
     /// A client heard what a get found.
@@ -295,6 +308,48 @@ impl Oracle {
     ) {
         let known = (&self.past, self.pasts.truth.has_lost(key), &self.owed);
         self.reading.on_read(moment, known, key, read, found);
+    }
+
+    fn on_change(&mut self, key: &Key) {
+        self.changes.add(key, self.owed.sizes()[0]);
+    }
+
+    /// Call it when a node crashes, because its disk may lose any key without a write.
+    pub(crate) fn on_crash(&mut self) {
+        self.changes = Changes::Unknown;
+    }
+
+    /// Finds the same violations as [`Self::look`], but usually examines only the keys that have
+    /// changed since its previous call.
+    pub(crate) fn look_at_changes<'d>(
+        &mut self,
+        moment: CheckedAt,
+        disks: impl Iterator<Item = &'d Disk> + Clone,
+    ) {
+        if !self.is_up_to_date(disks.clone()) {
+            self.look(moment, disks);
+        }
+        self.changes = Changes::Listed(Vec::new());
+    }
+
+    /// Returns true if [`Self::look`] is certain to find no new violation.
+    pub(crate) fn is_up_to_date<'d>(&self, disks: impl Iterator<Item = &'d Disk> + Clone) -> bool {
+        let Changes::Listed(keys) = &self.changes else { return false };
+        let (past, owed) = (&self.past, &self.owed);
+        !keys.iter().any(|key| {
+            self.survival.is_newly_broken(past, owed, key, disks.clone())
+                || disks.clone().any(|disk| {
+                    self.antichain.is_newly_broken(key, disk)
+                        || self.deleted.is_newly_broken(past, owed, key, disk)
+                })
+        })
+    }
+
+    /// Returns true if every acknowledged write is certain to be stored.
+    pub(crate) fn has_all_writes<'d>(&self, disks: impl Iterator<Item = &'d Disk> + Clone) -> bool {
+        self.survival.is_checked(&self.past)
+            && self.past.disks_lost.is_empty()
+            && self.is_up_to_date(disks)
     }
 
     /// Looks at all disks.
@@ -392,6 +447,27 @@ mod tests {
         assert!(is_ok(&excused, "acknowledged-writes-survive"));
         oracle.look(at(3), [&older].into_iter());
         assert!(!is_ok(&oracle, "acknowledged-writes-survive"));
+    }
+
+    #[test]
+    fn looking_at_the_changes_finds_what_a_write_or_a_crash_has_removed() {
+        let (key, empty) = (Key::new(b"k"), Disk::default());
+        let disk = disk_with(&key, version(1, "x"));
+        let mut checked = Oracle::new(&Config::default());
+        checked.on_acknowledged(at(1), Instant(0), &key, &version(1, "x"), 2);
+        checked.look_at_changes(at(2), [&disk].into_iter());
+        let survives_after = |change: &dyn Fn(&mut Oracle)| {
+            let mut oracle = checked.clone();
+            change(&mut oracle);
+            oracle.look_at_changes(at(3), [&empty].into_iter());
+            is_ok(&oracle, "acknowledged-writes-survive")
+        };
+        assert!(survives_after(&|_| {}), "an unchanged key is not examined again");
+        let gone = Write::RecordGone { key: key.clone() };
+        assert!(!survives_after(&|oracle| oracle.on_write(&disk.stored, &gone)));
+        assert!(!survives_after(&Oracle::on_crash));
+        let newer = version(2, "y");
+        assert!(!survives_after(&|it| it.on_acknowledged(at(3), Instant(2), &key, &newer, 2)));
     }
 
     #[test]

@@ -115,6 +115,11 @@ impl Owed {
         self.all().filter(|(_, owed)| !self.has_emptied_key || !owed.is_empty()).map(|(key, _)| key)
     }
 
+    /// Counts [`Self::keys`].
+    pub(crate) fn key_count(&self) -> usize {
+        if self.has_emptied_key { self.keys().count() } else { self.acknowledged.held() }
+    }
+
     pub fn all_reaped(&self) -> impl Iterator<Item = (&Key, &Vec<Acknowledged>)> {
         self.reaped.iter()
     }

@@ -1,8 +1,9 @@
 //! What was acknowledged is on some disk.
 
+use crate::base::blob::Key;
 use crate::data::version::Versioning;
 use crate::sim::disk::Disk;
-use crate::sim::oracle::owed::Owed;
+use crate::sim::oracle::owed::{Acknowledged, Owed};
 use crate::sim::oracle::past::Past;
 use crate::sim::oracle::{Broken, Check, CheckClass, CheckedAt, Rule};
 
@@ -33,7 +34,46 @@ pub struct Survival {
     excused: u64,
 }
 
+fn is_stored<'d>(
+    past: &Past,
+    key: &Key,
+    write: &Acknowledged,
+    disks: impl Iterator<Item = &'d Disk>,
+) -> bool {
+    // With a write buffer a put that changes nothing is answered at once, on the strength of one
+    // that is still to be durable.
+    let pending = |disk: &'d Disk| past.has_buffer.then(|| disk.pending_of(key));
+    disks
+        .flat_map(|disk| disk.copies_of(key).chain(pending(disk).into_iter().flatten()))
+        .any(|held| held.survives(&write.version))
+}
+
+/// Returns whether as many disks were lost since a write as it had copies.
+fn is_excused(past: &Past, write: &Acknowledged) -> bool {
+    // A ring of fewer than W nodes keeps fewer copies.
+    let copies = write.copies.min(past.homes_min.unwrap_or(usize::MAX));
+    past.disks_lost_since(write.asked_at) >= copies
+}
+
 impl Survival {
+    /// Returns whether the rule is promised, and has held so far.
+    pub(super) fn is_checked(&self, past: &Past) -> bool {
+        self.broken.is_none() && is_promised(past)
+    }
+
+    /// Returns whether [`Self::look`] would find the first violation at this key.
+    pub(super) fn is_newly_broken<'d>(
+        &self,
+        past: &Past,
+        owed: &Owed,
+        key: &Key,
+        disks: impl Iterator<Item = &'d Disk> + Clone,
+    ) -> bool {
+        let is_lost =
+            |write| !is_stored(past, key, write, disks.clone()) && !is_excused(past, write);
+        self.is_checked(past) && owed.of_key(key).iter().any(is_lost)
+    }
+
     /// Looks for acknowledged writes that no disk holds, nor anything that covers them.
     pub fn look<'d>(
         &mut self,
@@ -42,23 +82,16 @@ impl Survival {
         owed: &Owed,
         disks: impl Iterator<Item = &'d Disk> + Clone,
     ) {
-        if self.broken.is_some() || !is_promised(past) {
+        if !self.is_checked(past) {
             return;
         }
         self.excused = 0;
         for (key, versions) in owed.all() {
             for version in versions {
-                // With a write buffer a put that changes nothing is answered at once, on the
-                // strength of one that is still to be durable.
-                let pending = |disk: &'d Disk| disk.pending_of(key).filter(|_| past.has_buffer);
-                let mut copies =
-                    disks.clone().flat_map(|disk| disk.copies_of(key).chain(pending(disk)));
-                if copies.any(|held| held.survives(&version.version)) {
+                if is_stored(past, key, version, disks.clone()) {
                     continue;
                 }
-                let lost_since = past.disks_lost_since(version.asked_at);
-                // A ring of fewer than W nodes keeps fewer copies.
-                if lost_since < version.copies.min(past.homes_min.unwrap_or(usize::MAX)) {
+                if !is_excused(past, version) {
                     let at_ms = version.at;
                     let what = format!(
                         "the write to {key:?} that was acknowledged at {at_ms} ms is not on \

@@ -13,13 +13,15 @@ use crate::sim::world::{Expected, World};
 const EVENTS_MAX: u64 = 2_000_000;
 /// The same for expectations of linearizability, which check the whole history each time.
 const EVENTS_MAX_WITH_HISTORY: u64 = 5_000;
+/// Only the first failures are explained, because each takes a copy of the world.
+const QUESTIONS_MAX: usize = 100;
 /// How often the questions are asked on the way, before each place is looked at closely.
 const LOOKS: u64 = 2_000;
 
 /// How each of the failed expectations came to fail, in words; empty where that is not known.
 pub(super) fn blame(setup: &Rc<Setup>, failed: &[&Expected], events: u64) -> Vec<String> {
     let mut questions: Vec<Question> =
-        failed.iter().map(|&failed| Question::of(setup, failed)).collect();
+        failed.iter().take(QUESTIONS_MAX).map(|&failed| Question::of(setup, failed)).collect();
     let has_history = questions.iter().any(|it| !it.predicate.checked_keys().is_empty());
     let events_max = if has_history { EVENTS_MAX_WITH_HISTORY } else { EVENTS_MAX };
     if failed.is_empty() || events > events_max {
@@ -29,7 +31,8 @@ pub(super) fn blame(setup: &Rc<Setup>, failed: &[&Expected], events: u64) -> Vec
     find_last_good_steps(&mut questions, setup, stride);
     let mut by_step: Vec<usize> = (0..questions.len()).collect();
     by_step.sort_by_key(|&at| questions[at].good);
-    let mut said = vec![String::from("; it did not hold earlier either"); failed.len()];
+    let mut said = vec![String::from("; it did not hold earlier either"); questions.len()];
+    said.resize(failed.len(), String::new());
     let (mut world, mut step) = (World::without_log(setup.clone()), 0);
     for at in by_step {
         let Some(good) = questions[at].good else { continue };

@@ -9,11 +9,12 @@ use crate::settings::form::{Form, list, object};
 use crate::settings::json::Json;
 use crate::settings::scalar::{Seed, Text};
 use crate::settings::terms::Moment;
+use crate::settings::text::LIST_MAX;
 use crate::settings::word::fixed;
 use crate::sim::grammar::search::SearchForm;
 use crate::sim::verbs::EntryForm;
 
-pub const SCRIPT_MAX: usize = 100_000;
+pub const SCRIPT_MAX: usize = LIST_MAX;
 
 object! {
     /// A scenario: a ring's settings, a script of commands, and the expected results.
@@ -49,7 +50,7 @@ object! {
 
 fixed!(FormatVersion, 1.0);
 
-/// The entries, up to [`SCRIPT_MAX`] of them.
+/// The entries, up to [`SCRIPT_MAX`] of them. The parser checks that.
 #[derive(Clone, Debug, Default)]
 pub struct Script(pub Vec<EntryForm>);
 
@@ -57,9 +58,6 @@ impl Form for Script {
     fn read(&mut self, json: &Json) -> Result<(), BadInput> {
         let allowed = format!("a list of up to {SCRIPT_MAX} entries");
         self.0 = list(json, &allowed)?;
-        match self.0.len() {
-            0..=SCRIPT_MAX => Ok(()),
-            many => Err(BadInput::new("", format!("a list of {many}"), allowed)),
-        }
+        Ok(())
     }
 }

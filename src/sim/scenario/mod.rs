@@ -3,7 +3,6 @@
 //! Reading goes in two steps. [`mod@format`] gives the JSON its shape; here names get their
 //! meaning, and what contradicts itself is refused. Every refusal says path, found and allowed.
 
-pub mod bytes;
 pub mod format;
 mod guide;
 mod labels;
@@ -22,7 +21,7 @@ pub(crate) mod warnings;
 use crate::base::map::Map;
 use crate::base::rng::Rng;
 use crate::base::time::Instant;
-use crate::data::view::TOKENS_MAX;
+use crate::data::view::{TOKENS_MAX, View};
 use crate::settings::bad_input::{BadInput, plain, quoted};
 use crate::settings::json::{Json, object};
 use crate::settings::scalar::Text;
@@ -47,6 +46,8 @@ use std::rc::Rc;
 #[derive(Clone, Debug)]
 pub struct Scenario {
     setup: Rc<Setup>,
+    /// What the members know in the beginning, which decides where `key_for` finds a key.
+    view: Rc<View>,
     names: Names,
     newcomers: Newcomers,
     ops: Ops,
@@ -139,12 +140,18 @@ impl Scenario {
             self.ops.insert(name, info);
         }
         self.append(body, at);
-        let mut script = self.setup.script.clone();
-        let index = script.partition_point(|other| other.at <= at);
-        script.insert(index, entry.clone());
-        self.setup = self.setup.with_script(script);
+        let index = Rc::make_mut(&mut self.setup).insert(entry.clone());
         self.lines.insert(index, self.lines.len());
         Ok(entry)
+    }
+
+    /// Returns the error that [`Self::add`] would return, and adds nothing.
+    pub(crate) fn check_entry(&mut self, json: &str, at: Instant) -> Result<(), BadInput> {
+        let body = text::parse(json)?;
+        if self.with_newcomer(&body, at)?.is_none() {
+            self.resolve(&command_form(&body)?, at)?;
+        }
+        Ok(())
     }
 
     /// Forgets what people did later than `at`: whoever acts in the past has another future. What
@@ -204,11 +211,10 @@ impl Scenario {
         text
     }
 
-    fn resolve(&self, form: &EntryForm, at: Instant) -> Result<(Entry, Named), BadInput> {
-        let view = self.setup.view();
-        let ring = view.ring();
+    /// Resolves the names in an entry. The scenario is the same afterwards.
+    fn resolve(&mut self, form: &EntryForm, at: Instant) -> Result<(Entry, Named), BadInput> {
+        let (ring, ops) = (self.view.ring(), &mut self.ops);
         let n = self.setup.config.n;
-        let mut ops = self.ops.clone();
         let mut placement = Placement::new(ring, &self.names, self.setup.numbering.as_ref());
         let mut named = None;
         if let Some(key) = script::key_of(form, &self.names, &mut placement, n)? {
@@ -220,17 +226,23 @@ impl Scenario {
                     return Err(name_taken(verb, name, "an earlier operation"));
                 }
                 Some(Text(name)) => name.clone(),
-                None => next_free(request.letter, &mut 1, |name| ops.get(name).is_some()),
+                None => ops.free_name(request.letter),
             };
             let info = OpInfo { key, at, line: self.lines.len() };
             ops.insert(name.clone(), info.clone());
             named = Some((name, info));
         }
         let name = named.as_ref().map(|(name, _)| name.as_str());
-        let action = script::action(form, &Resolver { names: &self.names, ops: &ops, n, name })?;
+        let action = script::action(form, &Resolver { names: &self.names, ops, n, name });
+        if let Some(name) = name {
+            ops.remove_last(name);
+        }
+        let action = action?;
         self.newcomers.check(&action, &self.names, (at, self.lines.len()))?;
         let entry = Entry { at, action };
-        check_workloads(self.setup.script.iter().chain([&entry]))?;
+        if entry.command().is_some_and(|command| command.load().is_some()) {
+            check_workloads(self.setup.script.iter().chain([&entry]))?;
+        }
         Ok((entry, named))
     }
 }
@@ -338,7 +350,7 @@ fn build(form: ScenarioForm, json: Json) -> Result<Scenario, BadInput> {
     setup.script = script.into_iter().map(|(_, entry)| entry).collect();
     let setup = Rc::new(setup);
     let given = entries.len();
-    Ok(Scenario { setup, names, newcomers, ops, lines, json, given })
+    Ok(Scenario { setup, view: Rc::new(view), names, newcomers, ops, lines, json, given })
 }
 
 /// Random tokens have a limit together; nodes that join and leave again count too.

@@ -20,10 +20,6 @@ pub struct Checkpoints {
     is_full: bool,
 }
 
-pub fn gap(world: &World) -> u64 {
-    GAP.max(world.node_count() as u64 * GAP_PER_NODE)
-}
-
 impl Checkpoints {
     pub fn starting(world: &World) -> Checkpoints {
         Checkpoints {
@@ -31,6 +27,14 @@ impl Checkpoints {
             footprints: vec![world.footprint()],
             is_full: false,
         }
+    }
+
+    /// Returns how many events should lie between two checkpoints near this world. It grows with
+    /// what a copy duplicates, so that copying stays a fixed share of a run's time.
+    pub fn gap(&self, world: &World) -> u64 {
+        let later = self.worlds.partition_point(|other| other.now() <= world.now());
+        let items = self.footprints[later.saturating_sub(1)].items as u64;
+        GAP.max(world.node_count() as u64 * GAP_PER_NODE).max(items)
     }
 
     pub fn all(&self) -> &[World] {
@@ -68,7 +72,8 @@ impl Checkpoints {
     pub fn offer(&mut self, world: &World, goal: Instant) {
         let index = self.worlds.partition_point(|other| other.now() <= world.now());
         let neighbours = &self.worlds[index.saturating_sub(1)..];
-        let is_near = |other: &World| other.events().abs_diff(world.events()) < gap(world) / 2;
+        let gap = self.gap(world);
+        let is_near = |other: &World| other.events().abs_diff(world.events()) < gap / 2;
         // On a long way, most copies would be dropped again before the world arrives.
         let is_premature = |earlier: &World| {
             self.is_full && world.now().0 - earlier.now().0 < goal.0.saturating_sub(world.now().0)
@@ -86,8 +91,9 @@ impl Checkpoints {
 
     /// Drops the checkpoint that leaves the smallest gap, relative to its distance from `present`.
     fn thin(&mut self, present: &World) {
+        let gap = self.gap(present);
         let cost = |three: &[World]| {
-            let distance = three[1].events().abs_diff(present.events()) + gap(present);
+            let distance = three[1].events().abs_diff(present.events()) + gap;
             (three[2].events() - three[0].events()) * 1_024 / distance
         };
         let costs = self.worlds.windows(3).map(cost).enumerate();

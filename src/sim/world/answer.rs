@@ -17,6 +17,9 @@ use crate::sim::op::{OpKind, OpRecord, Outcome};
 use crate::sim::oracle::CheckClass;
 use crate::sim::world::World;
 
+/// The most items of a list that an explanation names.
+const LISTED_MAX: usize = 12;
+
 impl Since {
     pub fn now(world: &World) -> Since {
         Since { ops: world.ops().len(), counters: world.counters().clone() }
@@ -76,7 +79,7 @@ pub fn evaluate(predicate: &Predicate, world: &World) -> (bool, String) {
         }),
         Predicate::Hints { holder, target, count } => hints(world, *holder, *target, *count),
         Predicate::Replicas { key, on } => replicas(world, key, on),
-        Predicate::Converged => match world.convergence() {
+        Predicate::Converged => match world.convergence_again() {
             Ok(()) => (true, "converged: records, hints and views agree".into()),
             Err(what) => (false, format!("not converged: {what}")),
         },
@@ -158,11 +161,13 @@ fn with_op(
 ) -> (bool, String) {
     let (record, name) = match op {
         WhichOp::Named(name) => (world.op(name), name.as_str()),
-        WhichOp::Newest { kind, key, since } => {
-            let fits =
-                |op: &&OpRecord| op.kind == *kind && key.as_ref().is_none_or(|key| op.key == *key);
+        WhichOp::Newest { kind, key: None, since } => {
             let ops = world.ops().get(*since..).unwrap_or_default();
-            (ops.iter().rev().find(fits), kind.word())
+            (ops.iter().rfind(|op| op.kind == *kind), kind.word())
+        }
+        WhichOp::Newest { kind, key: Some(key), since } => {
+            let ops = world.ops_of(key).rev().take_while(|(number, _)| number >= since);
+            (ops.map(|(_, op)| op).find(|op| op.kind == *kind), kind.word())
         }
     };
     match record {
@@ -219,15 +224,10 @@ fn value(record: &OpRecord, wanted: &[u8]) -> (bool, String) {
 
 fn siblings_of_key(world: &World, key: &Key, wanted: u64) -> (bool, String) {
     let mut union: Option<Siblings> = None;
-    for node in live_nodes(world) {
-        let replicas = world.replicas(node);
-        for (_, held) in replicas.into_iter().filter(|(held_key, _)| *held_key == key) {
-            match &mut union {
-                Some(union) => {
-                    union.merge(held);
-                }
-                None => union = Some((**held).clone()),
-            }
+    for held in live_nodes(world).filter_map(|node| world.replica(node, key)) {
+        match &mut union {
+            Some(union) => _ = union.merge(held),
+            None => union = Some((**held).clone()),
         }
     }
     let versions = union.as_ref().map_or(&[][..], |union| union.versions());
@@ -254,23 +254,25 @@ fn hints(
     let mut found = 0;
     let mut places = Vec::new();
     for holder in holders {
-        for (meant_for, key, _) in world.hints(holder) {
-            if target.is_none_or(|target| target == meant_for) {
-                found += 1;
-                let (at, to) = (world.setup().name(holder), world.setup().name(meant_for));
-                places.push(format!("{key:?} for {to} at {at}"));
-            }
+        let targets = world.hint_store(holder).targets();
+        for (meant_for, hints) in targets.filter(|&(node, _)| target.is_none_or(|it| it == node)) {
+            found += hints.len();
+            let (at, to) = (world.setup().name(holder), world.setup().name(meant_for));
+            let mut keys: Vec<&Key> = hints.keys().take(LISTED_MAX - places.len()).collect();
+            keys.sort_by(|a, b| a.bytes().cmp(b.bytes()));
+            places.extend(keys.iter().map(|key| format!("{key:?} for {to} at {at}")));
         }
     }
     let places = match places.is_empty() {
         true => String::new(),
-        false => format!(" ({})", shortened(&places)),
+        false => format!(" ({})", first_of(&places, found)),
     };
+    let found = found as u64;
     (found == wanted, format!("{}{places}, expected {wanted}", prose::count(found, "hint")))
 }
 
 fn replicas(world: &World, key: &Key, wanted: &[NodeId]) -> (bool, String) {
-    let holds = |node: &NodeId| world.replicas(*node).iter().any(|(held, _)| *held == key);
+    let holds = |node: &NodeId| world.replica(*node, key).is_some();
     let found = Roster::new(live_nodes(world).filter(holds));
     let wanted = Roster::new(wanted.iter().copied());
     let why = format!(
@@ -321,7 +323,7 @@ fn keys(world: &World, node: Option<NodeId>, bounds: [Option<u64>; 2]) -> (bool,
     let mut why = Vec::with_capacity(holders.len());
     let mut holds = true;
     for holder in holders {
-        let found = world.replicas(holder).len() as u64;
+        let found = world.replica_count(holder) as u64;
         holds &= at_least.is_none_or(|low| found >= low);
         holds &= at_most.is_none_or(|high| found <= high);
         why.push(format!("{} {found}", world.setup().name(holder)));
@@ -372,7 +374,7 @@ fn latency(
 }
 
 fn invariants(world: &World, wanted: bool) -> (bool, String) {
-    let checks = world.checks();
+    let checks = world.invariants();
     let always = || checks.iter().filter(|check| check.class == CheckClass::Always);
     match always().find(|check| !check.ok) {
         None => (wanted, format!("all {} invariants hold", always().count())),
@@ -401,12 +403,14 @@ fn named(world: &World, nodes: impl Iterator<Item = NodeId>) -> String {
 }
 
 fn shortened(parts: &[String]) -> String {
-    const ENOUGH: usize = 12;
-    match parts.get(..ENOUGH) {
-        Some(first) if parts.len() > ENOUGH => {
-            format!("{} … ({} in all)", joined(first, ", "), parts.len())
-        }
-        _ => joined(parts, ", "),
+    first_of(&parts[..parts.len().min(LISTED_MAX)], parts.len())
+}
+
+/// Lists the first parts of `count`, and says how many there are if that is not all.
+fn first_of(first: &[String], count: usize) -> String {
+    match joined(first, ", ") {
+        list if count > first.len() => format!("{list} … ({count} in all)"),
+        list => list,
     }
 }
 

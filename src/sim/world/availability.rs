@@ -20,6 +20,9 @@ use crate::sim::world::World;
 /// Bounds the cost of a request in a large ring. Fallback nodes beyond these are not considered.
 const FALLBACKS_MAX: usize = 64;
 
+/// Every notice is compared with each request that is followed, so further ones are not judged.
+const OPEN_MAX: usize = 256;
+
 /// Only the swarm reads the verdict.
 const IS_ENABLED: bool = cfg!(any(not(target_arch = "wasm32"), feature = "swarm"));
 
@@ -58,6 +61,9 @@ impl World {
         let may_ask_another = is_chosen && self.setup.coordination != Coordination::Server;
         if !IS_ENABLED || self.seen.is_blind || may_ask_another || self.setup.service != Span::ZERO
         {
+            return;
+        }
+        if self.seen.open_requests.len() >= OPEN_MAX {
             return;
         }
         let Some(request) = self.open_request(op, vec![via]) else { return };

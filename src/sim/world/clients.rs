@@ -70,6 +70,7 @@ impl World {
     fn begin_op(&mut self, op: OpRecord) -> usize {
         let index = self.seen.ops.len();
         self.seen.op_names.insert(op.name.clone(), index);
+        self.seen.ops_by_key.or_insert_with(op.key.clone(), Default::default).push(index);
         self.seen.ops.push(op);
         self.seen.answered.push(None);
         self.seen.ops[index].asked = self.note(None, || What::Asked { op: index });

@@ -9,6 +9,8 @@ use crate::sim::world::World;
 /// The bytes of an entry in a table that is copied whole, and of an entry that copies share.
 const ENTRY_BYTES: usize = 100;
 const SHARED_ENTRY_BYTES: usize = 300;
+/// Copying a request takes about as long as copying this many records.
+const RECORDS_PER_REQUEST: usize = 8;
 /// The health monitor consists mostly of its latency histograms.
 const MONITOR_BYTES: usize = 24_000;
 
@@ -16,6 +18,8 @@ const MONITOR_BYTES: usize = 24_000;
 pub(crate) struct Footprint {
     /// What every copy duplicates.
     own: usize,
+    /// The records, requests and expectations among that, weighted by the time that they take.
+    pub items: usize,
     log: Shared,
     others: [Shared; 6],
 }
@@ -91,6 +95,7 @@ impl World {
         let (items, changes) = (seen.log.len(), seen.log.next_id());
         Footprint {
             own,
+            items: copies + RECORDS_PER_REQUEST * seen.ops.len() + self.expects.len(),
             log: Shared { items, bytes: items * size_of::<LogEvent>(), changes },
             others,
         }

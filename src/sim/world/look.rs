@@ -4,18 +4,18 @@ use std::rc::Rc;
 
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, RequestId};
-use crate::base::map::Map;
 use crate::base::time::{Instant, Span};
 use crate::data::merkle::root_of_all;
 use crate::data::ring::Ring;
 use crate::data::store::Store;
-use crate::data::version::{Actor, Record, Siblings, Version};
+use crate::data::version::{Actor, Record, Version};
 use crate::data::view::View;
 use crate::describe::kind::MessageKind;
 use crate::node::NodeView;
 use crate::protocol::config::Config;
 use crate::protocol::message::Message;
 use crate::sim::counters::Counters;
+use crate::sim::disk::Disk;
 use crate::sim::load::stats::LoadStats;
 use crate::sim::load::{FIRST_NUMBER, LOAD_OP};
 use crate::sim::log::Log;
@@ -108,6 +108,12 @@ impl World {
         &self.seen.ops
     }
 
+    /// Returns the script's operations on a key with their numbers, in the order they began.
+    pub(crate) fn ops_of(&self, key: &Key) -> impl DoubleEndedIterator<Item = (usize, &OpRecord)> {
+        let numbers = self.seen.ops_by_key.get(key).map_or(&[][..], |numbers| numbers);
+        numbers.iter().map(|&number| (number, &self.seen.ops[number]))
+    }
+
     pub fn op(&self, name: &str) -> Option<&OpRecord> {
         self.seen.op_names.get(name).map(|&index| &self.seen.ops[index])
     }
@@ -176,6 +182,20 @@ impl World {
         };
         records.sort_by(|(a, _), (b, _)| a.bytes().cmp(b.bytes()));
         records
+    }
+
+    /// Returns one of [`Self::replicas`].
+    pub(crate) fn replica(&self, node: NodeId, key: &Key) -> Option<&Record> {
+        match self.view(node) {
+            Some(view) => view.store().get(view.ring().partition_of(key.position()), key),
+            None => self.machine(node).disk.stored.records.get(key),
+        }
+    }
+
+    /// Counts [`Self::replicas`].
+    pub(crate) fn replica_count(&self, node: NodeId) -> usize {
+        let on_disk = &self.machine(node).disk.stored.records;
+        self.view(node).map_or(on_disk.len(), |view| view.store().len())
     }
 
     /// The hints it holds, by target and then by the text of their keys.
@@ -315,24 +335,46 @@ impl World {
 
     /// Returns an acknowledged write, of `key` or of any key, that no disk or write buffer holds
     /// and no stored version supersedes. Unlike the invariant, this does not excuse lost disks.
-    pub fn lost_write(&self, key: Option<&Key>) -> Option<(&Key, &Version)> {
+    pub fn lost_write<'w>(&'w self, key: Option<&'w Key>) -> Option<(&'w Key, &'w Version)> {
         let is_stored = |key: &Key, version: &Version| {
             self.machines.iter().any(|Machine { disk, .. }| {
                 disk.copies_of(key).chain(disk.pending_of(key)).any(|held| held.survives(version))
             })
         };
-        let owed = self.seen.oracle.owed().all();
-        owed.filter(|(other, _)| key.is_none_or(|key| key == *other))
-            .flat_map(|(key, writes)| writes.iter().map(move |write| (key, &write.version)))
-            .find(|(key, version)| !is_stored(key, version))
+        let oracle = &self.seen.oracle;
+        let lost = |key: &'w Key| {
+            let mut versions = oracle.owed().of_key(key).iter().map(|write| &write.version);
+            Some((key, versions.find(|version| !is_stored(key, version))?))
+        };
+        match key {
+            Some(key) => lost(key),
+            None if oracle.has_all_writes(self.disks()) => None,
+            None => oracle.owed().keys().find_map(lost),
+        }
+    }
+
+    fn disks(&self) -> impl Iterator<Item = &Disk> + Clone {
+        self.machines.iter().map(|machine| &machine.disk)
+    }
+
+    /// Returns the first checks of [`Self::checks`], which include all that must always hold.
+    /// Their counts may be outdated.
+    pub(crate) fn invariants(&self) -> Vec<Check> {
+        match self.seen.oracle.is_up_to_date(self.disks()) {
+            true => self.seen.oracle.checks(),
+            false => self.checks_of_all_keys(),
+        }
+    }
+
+    fn checks_of_all_keys(&self) -> Vec<Check> {
+        let mut oracle = self.seen.oracle.clone();
+        oracle.look(self.moment(), self.disks());
+        oracle.checks()
     }
 
     /// Every check as it stands, the disks looked at anew.
     pub fn checks(&self) -> Vec<Check> {
-        let mut oracle = self.seen.oracle.clone();
-        let disks = self.machines.iter().map(|machine| &machine.disk);
-        oracle.look(self.moment(), disks);
-        let mut checks = oracle.checks();
+        let mut checks = self.checks_of_all_keys();
         checks.push(Check {
             name: "replicas-agree",
             class: CheckClass::Eventually,
@@ -356,63 +398,6 @@ impl World {
         checks.push(counted("stale-reads", "§4.5", counters.stale_reads));
         checks.push(counted("false-suspicions", "§4.8.3", counters.false_suspicions));
         checks
-    }
-
-    /// Whether the nodes that are up agree: each holds exactly the records whose first N include
-    /// it, all alike, no hints, and one view of membership. Else the first thing that differs.
-    pub fn convergence(&self) -> Result<(), String> {
-        let is_current =
-            |&node: &NodeId| self.machine(node).is_up() && self.truth().has_joined(node);
-        let up: Vec<NodeId> = self.nodes().filter(is_current).collect();
-        let mut all: Map<&Key, Siblings> = Map::default();
-        for &node in &up {
-            if let Some((target, key, _)) = self.hints(node).first() {
-                let (holder, target) = (self.setup.name(node), self.setup.name(*target));
-                return Err(format!(
-                    "{holder} still holds a hinted replica of {key:?} for {target}"
-                ));
-            }
-            for (key, siblings) in self.replicas(node) {
-                let merged = all.or_insert_with(key, || (**siblings).clone());
-                merged.merge(siblings);
-            }
-            if self.members(node) != self.members(up[0]) {
-                let (one, other) = (self.setup.name(up[0]), self.setup.name(node));
-                return Err(format!("{one} and {other} disagree on the membership"));
-            }
-            let digest = |node| self.view(node).map(|view| view.membership().digest());
-            if digest(node) != digest(up[0]) {
-                let (one, other) = (self.setup.name(up[0]), self.setup.name(node));
-                return Err(format!("{one} and {other} disagree on the token map"));
-            }
-        }
-        if self.ring().is_moving() {
-            return Err("partitions are still moving to their new replicas".into());
-        }
-        for (key, merged) in all.iter() {
-            self.agreement_on(key, merged, &up)?;
-        }
-        Ok(())
-    }
-
-    fn agreement_on(&self, key: &Key, merged: &Siblings, up: &[NodeId]) -> Result<(), String> {
-        let partition = self.ring().partition_of(key.position());
-        for &node in up {
-            let name = self.setup.name(node);
-            let held = self.view(node).and_then(|view| view.store().get(partition, key));
-            match (self.ring().is_home(partition, node), held) {
-                (true, Some(held)) if **held == *merged => {}
-                (true, Some(_)) => return Err(format!("{name} holds a stale replica of {key:?}")),
-                (true, None) => {
-                    return Err(format!("{name} is a replica of {key:?} but does not store it"));
-                }
-                (false, None) => {}
-                (false, Some(_)) => {
-                    return Err(format!("{name} stores {key:?} but is not one of its replicas"));
-                }
-            }
-        }
-        Ok(())
     }
 }
 

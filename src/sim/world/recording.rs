@@ -78,10 +78,9 @@ pub(super) struct Recording {
 impl World {
     /// Returns the requests for the key so far, in the order in which they started.
     pub(crate) fn history(&self, key: &Key) -> Vec<Request> {
-        let scripted = self.seen.ops.iter().zip(&self.seen.answered).enumerate();
-        let mut requests: Vec<Request> = scripted
-            .filter(|(_, (op, _))| op.key == *key)
-            .map(|(number, (op, &answered))| Request::of(number, op, answered))
+        let mut requests: Vec<Request> = self
+            .ops_of(key)
+            .map(|(number, op)| Request::of(number, op, self.seen.answered[number]))
             .collect();
         for &(number, at) in &self.seen.resent {
             if let Ok(index) = requests.binary_search_by_key(&number, |request| request.number) {

@@ -6,6 +6,7 @@ import { join } from 'node:path';
 import { PeerHost } from '../../shared/host/peerhost.ts';
 import type { PeerClass } from '../../shared/peer.ts';
 import { logIgnoredSetting } from '../../shared/ring-settings.ts';
+import { sleep } from '../../shared/sleep.ts';
 import { DRAIN_MS, drainer } from '../adapters/node/drain.ts';
 import { writeWhole } from '../adapters/node/durable.ts';
 import { httpServer } from '../adapters/node/http.ts';
@@ -159,7 +160,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     await drain(status === 0 ? drain_ms : 0);
     const deadline = performance.now() + FINISH_MS;
     while (status === 0 && host?.isBusy() && performance.now() < deadline) {
-      await new Promise((resolve) => setTimeout(resolve, 10));
+      await sleep(10);
     }
     setTimeout(() => {
       console.error(`✕ ${name} has stopped before its disk completed the last write`);

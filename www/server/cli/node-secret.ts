@@ -1,12 +1,15 @@
 /** Finds a ring's secret: in `--secret-file`, in `DYNAMO_SECRET`, or in the node's folder. */
 
 import { randomBytes } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { fileText } from '../../shared/file-text.ts';
 import { secretError } from '../../shared/secret.ts';
 import { writeWhole } from '../adapters/node/durable.ts';
-import { textOf } from '../http/text.ts';
 import { BadFlag, type NodeFlags } from './flags.ts';
+import { readUpTo } from './read-file.ts';
+
+const FILE_BYTES_MAX = 4096;
 
 /** Reads the secret from `file` if given, else from `DYNAMO_SECRET` if set. */
 export function readSecret(file: string | undefined): string | undefined {
@@ -82,7 +85,7 @@ export function secretAdvice({ data, secretFile }: NodeFlags, secret: string): s
 /** Like `storedSecret`, but accepts a damaged file. */
 function storedText(folder: string): string | undefined {
   const file = join(folder, 'secret');
-  return existsSync(file) ? textOf(readFileSync(file)).trim().toLowerCase() : undefined;
+  return existsSync(file) ? secretText(file).trim().toLowerCase() : undefined;
 }
 
 /** Returns the secret in a node's folder, if there is one. */
@@ -94,12 +97,18 @@ export function storedSecret(folder: string): string | undefined {
 function fromFile(source: string, file: string): string {
   let text: string;
   try {
-    text = textOf(readFileSync(file));
+    text = secretText(file);
   } catch (error) {
     const advice = 'give a file with the ring’s secret, or set DYNAMO_SECRET instead';
     throw new BadFlag(`--secret-file: ${(error as Error).message}; ${advice}`);
   }
   return parse(source, text);
+}
+
+function secretText(file: string): string {
+  const bytes = readUpTo(file, FILE_BYTES_MAX);
+  if (!bytes) throw new Error(`${file} has more than ${FILE_BYTES_MAX} bytes`);
+  return fileText(bytes);
 }
 
 function parse(source: string, text: string): string {

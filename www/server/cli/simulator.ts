@@ -1,12 +1,14 @@
 /** What the commands that run the simulator share: its module, memory limit, input and output. */
 
-import { readFileSync } from 'node:fs';
 import { totalmem } from 'node:os';
 import { setFlagsFromString } from 'node:v8';
-import { initSync, Run } from '../../pkg/dynamo_swarm.js';
+import { initSync } from '../../pkg/dynamo_swarm.js';
+import { fileText } from '../../shared/file-text.ts';
+import { SCENARIO_BYTES_MAX } from '../../shared/generated/limits.ts';
 import { isTrap } from '../../shared/trap.ts';
 import { readModule } from '../adapters/node/modules.ts';
 import { BadFlag } from './flags.ts';
+import { readUpTo, STANDARD_INPUT } from './read-file.ts';
 
 export const [FAILED, BAD_INPUT] = [1, 2];
 const MIB = 2 ** 20;
@@ -111,18 +113,25 @@ export function integerFlag(flag: string, text: string, min: number, max: number
   throw new BadFlag(`--${flag}: found ${text}, allowed a whole number from ${min} to ${max}`);
 }
 
-/** Reads a file, or standard input for `-`. Must be called inside `simulate`. */
+/** Reads a scenario from a file, or from standard input for `-`. */
 export function readInput(file: string): string {
   const name = file === '-' ? 'standard input' : file;
-  let bytes: Buffer;
+  let bytes: Buffer | null;
   try {
-    bytes = readFileSync(file === '-' ? 0 : file);
+    bytes = readUpTo(file === '-' ? STANDARD_INPUT : file, SCENARIO_BYTES_MAX);
   } catch (thrown) {
-    // Strip the error code and the system call that Node adds.
-    const found = messageOf(thrown).replace(/^\w+: |, \w+( '.*')?$/gs, '');
-    throw new Error(`${name}: found ${found}, allowed a readable file, or - for standard input`);
+    const allowed = 'a readable file, or - for standard input';
+    throw new Error(`${name}: found ${systemReason(thrown)}, allowed ${allowed}`);
   }
-  return Run.decode(name, bytes);
+  if (!bytes) {
+    const limit = `${SCENARIO_BYTES_MAX / MIB} MiB`;
+    throw new Error(`${name}: found more than ${limit}, allowed a file of up to ${limit}`);
+  }
+  try {
+    return fileText(bytes);
+  } catch (thrown) {
+    throw new Error(`${name}: ${messageOf(thrown)}`);
+  }
 }
 
 export function say(line: string): void {

@@ -1,5 +1,6 @@
 /** Responses, errors, bounded reading of request bodies, and authentication. */
 
+import { fileText } from '../../shared/file-text.ts';
 import { isTrap } from '../../shared/trap.ts';
 
 /** An answer in place of the one that was asked for. */
@@ -182,3 +183,12 @@ export function hasSecret(request: Request, secret: string): boolean {
 
 const tokenOf = (request: Request): string | undefined =>
   /^Bearer +(\S+) *$/i.exec(request.headers.get('Authorization') ?? '')?.[1];
+
+/** Decodes a body that was sent from a file. */
+export function bodyText(body: Uint8Array): string {
+  try {
+    return fileText(body);
+  } catch (error) {
+    throw new Refusal(400, `body: ${(error as Error).message}`);
+  }
+}

@@ -2,6 +2,7 @@
 
 import type { RingStatus } from '../../shared/generated/api.ts';
 import { REDIAL_MS_MAX } from '../../shared/links/dialler.ts';
+import { sleep } from '../../shared/sleep.ts';
 import type { RingNode } from './service.ts';
 
 /** Long enough for the members of an existing ring to redial this node and probe it. */
@@ -22,7 +23,7 @@ export function withGracePeriod(
   const over = (async () => {
     const end = performance.now() + ms;
     while (performance.now() < end && isUncontacted(operator.status())) {
-      await new Promise((resolve) => setTimeout(resolve, 100));
+      await sleep(100);
     }
   })()
     // The node has stopped; the delayed requests report that themselves.

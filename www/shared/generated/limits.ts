@@ -16,6 +16,8 @@ export const REPLICAS_MAX = 16;
 export const FRAME_BYTES_MAX = 1_310_720;
 /** The most keys in one page of an export. */
 export const PAGE_KEYS_MAX = 1_000;
+/** The largest scenario file, in bytes: 500 MiB, which is about the longest string of JavaScript. */
+export const SCENARIO_BYTES_MAX = 524_288_000;
 /** The longest simulated run, in milliseconds. */
 export const UNTIL_MS_MAX = 36_000_000;
 /** The most positions in a hash space with given numbers. */

@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { Sandbox } from './sandbox.ts';
 import { solutionIn } from './solution.ts';
-import { decodeText, STARTER } from './source.ts';
+import { STARTER, withNewlines } from './source.ts';
 
 /** The body is line 3. It runs only for a non-empty argument. */
 const merging = (body: string) =>
@@ -98,12 +98,6 @@ test('items must return names', async () => {
   await expect(solution.items('{"a":1}')).rejects.toThrow('returned {"a":1}, not an array');
 });
 
-test('UTF-16, a byte-order mark and CRLF give the same source', () => {
-  const text = '// é\r\nlet a;\r\n';
-  for (const mark of ['', '\ufeff']) {
-    const little = Buffer.from(mark + text, 'utf16le');
-    for (const bytes of [Buffer.from(mark + text), little, Buffer.from(little).swap16()]) {
-      expect(decodeText(bytes)).toBe('// é\nlet a;\n');
-    }
-  }
+test('every line ending gives the same source', () => {
+  expect(withNewlines('// é\r\nlet a;\rlet b;\n')).toBe('// é\nlet a;\nlet b;\n');
 });

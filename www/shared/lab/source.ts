@@ -33,14 +33,8 @@ function items(cart) {
 }
 `;
 
-/** Decodes UTF-8 or UTF-16, with or without a byte-order mark, and normalises line endings. */
-export function decodeText(bytes: Uint8Array): string {
-  const [first, second] = bytes;
-  const isLittle = (first === 0xff && second === 0xfe) || (first !== 0 && second === 0);
-  const isBig = (first === 0xfe && second === 0xff) || (first === 0 && second !== 0);
-  const encoding = isLittle ? 'utf-16le' : isBig ? 'utf-16be' : 'utf-8';
-  return new TextDecoder(encoding).decode(bytes).replace(/\r\n?/g, '\n');
-}
+/** Normalises line endings, so that every error names the right line. */
+export const withNewlines = (text: string): string => text.replace(/\r\n?/g, '\n');
 
 /** Returns the line that declares a function, for errors that have no line of their own. */
 export function declarationLine(source: string, name: FunctionName | null): number | undefined {

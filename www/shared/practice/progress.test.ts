@@ -8,6 +8,7 @@ import {
   type Attempt,
   checkSize,
   conflictOf,
+  firstAttempts,
   mergeProgress,
   readProgress,
   writeProgress,
@@ -28,6 +29,15 @@ test('a released file opens whole, in any encoding', () => {
   for (const encoding of ['utf8', 'utf16le'] as const) {
     expect(readProgress(Buffer.from(text, encoding))).toEqual(sample);
   }
+});
+
+test('a time may have an offset, and counts as the instant that it names', () => {
+  const early = { ...wrong, kind: right.kind, seed: right.seed, at: '2026-03-02T12:00:00+05:30' };
+  const late = { ...right, at: '2026-03-02T08:00:00Z' };
+  const read = readProgress(Buffer.from(writeProgress({ ...sample, practice: [late, early] })));
+  expect([...firstAttempts(read.practice).values()]).toEqual([early]);
+  const same = { ...sample, practice: [{ ...early, at: '2026-03-02T06:30:00.000Z' }] };
+  expect(mergeProgress(read, same).practice).toHaveLength(2);
 });
 
 test.each([

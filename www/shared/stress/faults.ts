@@ -3,9 +3,9 @@
 import type { Sides } from '../links/partition.ts';
 import { OPT_IN } from '../observer/protocol.ts';
 import { Rng } from '../rng.ts';
+import { sleep } from '../sleep.ts';
 import type { FaultPeriod } from './history.ts';
 import type { Member, StressRing } from './ring.ts';
-import { sleep } from './sleep.ts';
 
 export type FaultKind = FaultPeriod['kind'];
 

@@ -1,8 +1,8 @@
 /** The end of a stress test: waits for the ring to settle, reads the sets, and deletes them. */
 
 import type { ClientRequest, ClientResponse } from '../observer/protocol.ts';
+import { sleep } from '../sleep.ts';
 import type { Member, StressRing } from './ring.ts';
-import { sleep } from './sleep.ts';
 import { setsIn } from './workload.ts';
 
 const RETRY_MS = 250;

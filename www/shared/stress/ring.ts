@@ -6,7 +6,7 @@ import { NoResponse } from '../observer/calls.ts';
 import { addressesBeside, Observer, type ObserverOptions } from '../observer/observer.ts';
 import type { ClientRequest, ClientResponse, Report } from '../observer/protocol.ts';
 import { RingFaults } from '../observer/ring-faults.ts';
-import { sleep } from './sleep.ts';
+import { sleep } from '../sleep.ts';
 
 export interface RingOptions extends Pick<ObserverOptions, 'secret' | 'Peer' | 'connect'> {
   /** The socket of one node. Its view gives the addresses of the others. */

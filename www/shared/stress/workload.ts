@@ -3,9 +3,9 @@
 import type { Version } from '../generated/api.ts';
 import type { ClientResponse } from '../observer/protocol.ts';
 import { Rng } from '../rng.ts';
+import { sleep } from '../sleep.ts';
 import { type History, numbersIn, type Write } from './history.ts';
 import type { Member, StressRing } from './ring.ts';
-import { sleep } from './sleep.ts';
 
 export interface WorkloadPlan {
   clients: number;

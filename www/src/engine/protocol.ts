@@ -195,8 +195,6 @@ export interface SimCalls {
   read: { in: { question: Question }; out: unknown };
   /** Makes the readers of outcomes count from now on. */
   resetOutcomes: { in: Record<never, never>; out: undefined };
-  /** The text of a file, whatever people's programs saved it as. */
-  decode: { in: { name: string; bytes: Uint8Array }; out: string };
   /** What is to be known of the text of a scenario without playing it. */
   check: { in: { text: string }; out: (ValidScenario | ScenarioError) & { warnings: string[] } };
   step: { in: { by: StepKind }; out: Moved };

@@ -276,7 +276,6 @@ const HANDLERS: { [K in keyof SimCalls]: (args: SimCalls[K]['in']) => SimCalls[K
   load,
   read: (a) => read(world(), a.question),
   resetOutcomes: () => void world().resetOutcomes(),
-  decode: (a) => Sim.decode(a.name, a.bytes),
   check: (a) => ({ ...Sim.check(a.text), warnings: Sim.warnings(a.text) }),
   tick: (a) => tick(a.to, a.until),
   begin: () => {

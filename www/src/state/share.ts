@@ -10,6 +10,7 @@ import type { ScenarioJson } from './content/scenarios';
 import { OWN, type Subject, subjectOfRerun } from './content/subject';
 import type { Reading } from './guide/reading';
 import { isLearn } from './layout';
+import { readUpTo } from './read-stream';
 import { type Maker, THIS_PAGE, updateFor } from './release';
 import type { KeptRun } from './runs';
 import type { Selection, Tab } from './selection';
@@ -123,19 +124,9 @@ async function through(
   what: BlobPart,
   most: number,
 ): Promise<Uint8Array> {
-  const out = new Blob([what]).stream().pipeThrough(stream);
-  const pieces: Uint8Array<ArrayBuffer>[] = [];
-  let length = 0;
-  for (const reader = out.getReader(); ; ) {
-    const { done, value } = await reader.read();
-    if (done) return new Uint8Array(await new Blob(pieces).arrayBuffer());
-    pieces.push(value);
-    length += value.length;
-    if (length > most) {
-      await reader.cancel();
-      throw new RangeError(`more than ${most} bytes`);
-    }
-  }
+  const bytes = await readUpTo(new Blob([what]).stream().pipeThrough(stream), most);
+  if (!bytes) throw new RangeError(`more than ${most} bytes`);
+  return bytes;
 }
 
 function checked(run: unknown): Run {

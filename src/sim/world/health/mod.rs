@@ -331,7 +331,7 @@ impl World {
         let tick = monitor.check_until(self, tick, self.now);
         let mut health = monitor.check(self, self.now, tick);
         health.keys.replicated =
-            (self.tracked_keys().count() - monitor.census.impaired.len()) as u32;
+            (self.seen.oracle.owed().key_count() - monitor.census.impaired.len()) as u32;
         Assessment { health, world: self, monitor }
     }
 

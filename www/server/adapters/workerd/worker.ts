@@ -3,7 +3,7 @@
 import { DurableObject } from 'cloudflare:workers';
 import module from '../../../pkg/dynamo_playground_bg.wasm';
 import { instance } from '../../../pkg/dynamo_playground_each.js';
-import { errorResponse } from '../../http/answer.ts';
+import { errorResponse, Refusal } from '../../http/answer.ts';
 import { preflight, shared } from '../../http/origins.ts';
 import { worldApi } from '../../http/routes/api.ts';
 import type { World } from '../../http/routes/run.ts';
@@ -15,7 +15,7 @@ export { RoomsObject } from './rooms-object.ts';
 
 const METHODS = 'GET, HEAD, PUT, POST, DELETE, OPTIONS';
 /** An isolate has 128 MB for two runs, and may hold the ring's nodes too. */
-const RUN_BYTES_MAX = 48 << 20;
+const RUN_MIB_MAX = 48;
 
 /** One object that runs whole simulated worlds. */
 export class WorldObject extends DurableObject<Env> {
@@ -38,9 +38,28 @@ export class WorldObject extends DurableObject<Env> {
  */
 function build(scenario: string): World {
   const { initSync, Sim } = instance();
-  const { memory } = initSync({ module });
-  const isTooLarge = () => memory.buffer.byteLength > RUN_BYTES_MAX;
-  return Object.assign(Sim.withoutHistory(scenario), { isTooLarge });
+  initSync({ module });
+  Sim.limitMemory(RUN_MIB_MAX << 20);
+  const sim = withinLimit(() => Sim.withoutHistory(scenario));
+  return {
+    advance: (toMs, eventsMax) => withinLimit(() => sim.advance(toMs, eventsMax)),
+    frame: () => withinLimit(() => sim.frame()),
+    state: () => withinLimit(() => sim.state()),
+    // After a trap, the instance must not run again. It is garbage-collected as a whole.
+    free() {
+      if (!Sim.isOutOfMemory()) sim.free();
+    },
+  };
+
+  function withinLimit<T>(call: () => T): T {
+    try {
+      return call();
+    } catch (error) {
+      if (!Sim.isOutOfMemory()) throw error;
+      const limit = `the memory limit was reached (${RUN_MIB_MAX} MiB)`;
+      throw new Refusal(503, `${limit}; try a smaller scenario`);
+    }
+  }
 }
 
 export default {

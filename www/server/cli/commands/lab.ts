@@ -1,15 +1,17 @@
 /** Grades a solution of the shopping-cart lab. */
 
-import { mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import cart from '../../../content/labs/cart.json' with { type: 'json' };
+import { fileText } from '../../../shared/file-text.ts';
 import { LAB_BYTES_MAX, type Lab, parseLab } from '../../../shared/lab/file.ts';
 import type { Report } from '../../../shared/lab/report.ts';
-import { decodeText } from '../../../shared/lab/source.ts';
+import { withNewlines } from '../../../shared/lab/source.ts';
 import { CALL_SECONDS, type Job, type Outcome, Watchdog } from '../../../shared/lab/watchdog.ts';
 import { BadFlag, parseFlags } from '../flags.ts';
 import { gradescope, plainText } from '../lab/output.ts';
+import { readUpTo } from '../read-file.ts';
 import { BAD_INPUT, FAILED, integerFlag, print, say, systemReason } from '../simulator.ts';
 
 const STOPPED = 3;
@@ -50,7 +52,7 @@ export async function main(args: string[]): Promise<void> {
   }
   const seconds = integerFlag('timeout', values.timeout, 1, 3600);
   const lab = readLab(labName, values.seed);
-  const outcome = await runWorker({ lab, source: readText(file) }, seconds);
+  const outcome = await runWorker({ lab, source: withNewlines(readText(file)) }, seconds);
   if (outcome.type !== 'graded') {
     const isInvalid = outcome.type === 'invalid';
     const line = outcome.type === 'stopped' && outcome.line ? `, line ${outcome.line}` : '';
@@ -78,15 +80,13 @@ function readLab(name: string, seed: string | undefined): Lab {
 }
 
 function readText(file: string): string {
-  let found: string;
   try {
-    const { size } = statSync(file);
-    if (size <= LAB_BYTES_MAX) return decodeText(readFileSync(file));
-    found = `${size} bytes`;
+    const bytes = readUpTo(file, LAB_BYTES_MAX);
+    if (!bytes) throw new Error('it is larger than the limit of 1 MB');
+    return fileText(bytes);
   } catch (error) {
-    found = systemReason(error);
+    throw new BadFlag(`${file} cannot be read: ${systemReason(error)}`);
   }
-  throw new BadFlag(`${file}: found ${found}, allowed a readable file of up to 1 MB`);
 }
 
 function runWorker(job: Job, seconds: number): Promise<Outcome> {

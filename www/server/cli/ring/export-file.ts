@@ -3,11 +3,10 @@
  * file without a header, such as one that a script wrote, needs no trailer.
  */
 
+import { FileDecoder } from '../../../shared/file-text.ts';
 import { decodeRecord } from '../../http/record.ts';
-import { encodingOf } from '../../http/text.ts';
 import { BadFlag } from '../flags.ts';
 import { whereUnixToolsRun } from '../shell.mjs';
-import { garblingCodePage } from './code-pages.ts';
 import { decompress } from './decompress.ts';
 
 export const HEADER = { format: 'dynamo-playground-export', version: 1 };
@@ -35,12 +34,12 @@ export async function* readRecords(
 ): AsyncGenerator<RecordLine> {
   let [number, keys, isOpen, isEmpty] = [1, 0, false, true];
   let isUtf16 = false;
-  const texts = decode(decompress(name, chunks), (encoding) => {
-    isUtf16 = encoding !== 'utf-8';
+  const texts = decode(decompress(name, chunks), (decoder) => {
+    isUtf16 = decoder.isUtf16;
   });
   try {
     for await (const line of lines(texts)) {
-      if (isUtf16) checkNotGarbled(line);
+      if (isUtf16 && isOpen) checkAscii(line);
       const json = line.trim() ? JSON.parse(line) : undefined;
       if (json?.format === HEADER.format) {
         if (isOpen) break;
@@ -82,28 +81,33 @@ function countError(expected: unknown, found: number): Error {
   );
 }
 
-/** An export of an earlier release may have characters beyond ASCII. */
-function checkNotGarbled(line: string): void {
-  const codePage = garblingCodePage(line);
-  if (!codePage) return;
+/**
+ * An early release exported UTF-8. The `>` of Windows PowerShell decodes that with the console's code
+ * page, which the file does not name, and saves the result as UTF-16.
+ */
+function checkAscii(line: string): void {
+  const [found] = /[\x80-\u{10ffff}]{1,12}/u.exec(line) ?? [];
+  if (!found) return;
   throw new Error(
-    'the text was garbled by a redirect in Windows PowerShell. Export again, or repair the ' +
-      `file with "iconv -f UTF-16 -t ${codePage}"${whereUnixToolsRun}, giving that console's code page`,
+    `a redirect in Windows PowerShell may have garbled this export. If ${JSON.stringify(found)} ` +
+      'is correct, save the file as UTF-8. Otherwise export again, or repair it with ' +
+      `"iconv -f UTF-16 -t CP437"${whereUnixToolsRun}, giving that console's code page`,
   );
 }
 
-/** Decodes UTF-8 or UTF-16, with or without a byte-order mark. */
 async function* decode(
   chunks: AsyncIterable<Uint8Array>,
-  onEncoding: (encoding: string) => void,
+  onStart: (decoder: FileDecoder) => void,
 ): AsyncGenerator<string> {
-  let decoder: InstanceType<typeof TextDecoder> | undefined;
+  let decoder: FileDecoder | undefined;
   for await (const chunk of chunks) {
-    decoder ??= new TextDecoder(encodingOf(chunk), { fatal: true });
-    onEncoding(decoder.encoding);
+    if (!decoder) {
+      decoder = new FileDecoder(chunk);
+      onStart(decoder);
+    }
     yield decoder.decode(chunk, { stream: true });
   }
-  yield decoder?.decode() ?? '';
+  yield decoder?.decode(new Uint8Array()) ?? '';
 }
 
 /** Splits text into lines. Unlike `node:readline`, it limits their length. */

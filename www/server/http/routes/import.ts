@@ -2,7 +2,7 @@
 
 import { SIBLINGS_MAX } from '../../../shared/generated/limits.ts';
 import type { Reply } from '../../../shared/peer.ts';
-import { badRequest, json, Refusal, readBody } from '../answer.ts';
+import { bodyText, json, Refusal, readBody } from '../answer.ts';
 import { asJson, failed, NODE_ERRORS, object, RING } from '../openapi.ts';
 import {
   BATCH,
@@ -14,7 +14,6 @@ import {
 } from '../record.ts';
 import type { Route } from '../route.ts';
 import type { RequestOptions, RingNode, RingService } from '../service.ts';
-import { textOf } from '../text.ts';
 
 export interface ImportCounts {
   /** Keys that are stored whole. */
@@ -70,8 +69,8 @@ export const importBatch: Route<RingService> = {
       504: { description: 'A request failed. The counts are those so far', content: PARTIAL },
     },
     async handle({ request }, service) {
-      const body = readBody(request, BATCH.bytesMax, 'send fewer records at a time');
-      const records = parse(await body.then(textOf).catch(badRequest));
+      const body = await readBody(request, BATCH.bytesMax, 'send fewer records at a time');
+      const records = parse(bodyText(body));
       const { refused, ...counts } = await importRecords(await service.node(), records);
       const [first] = refused;
       if (!first) return json(counts);

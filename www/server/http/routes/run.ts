@@ -4,11 +4,10 @@
  */
 
 import { isTrap } from '../../../shared/trap.ts';
-import { badRequest, json, Refusal, readBody } from '../answer.ts';
+import { badRequest, bodyText, json, Refusal, readBody } from '../answer.ts';
 import { asJson, failed } from '../openapi.ts';
 import type { Route } from '../route.ts';
 import type { RouterOptions } from '../router.ts';
-import { textOf } from '../text.ts';
 
 /** What is asked of the module's class. */
 export interface World {
@@ -16,8 +15,6 @@ export interface World {
   frame(): Float64Array;
   state(): unknown;
   free(): void;
-  /** Whether it has used more memory than its host allows. */
-  isTooLarge?(): boolean;
 }
 
 export interface WorldOptions extends RouterOptions {
@@ -63,7 +60,7 @@ export const run: Route<WorldOptions & { running: number }> = {
       worlds.running += 1;
       try {
         const body = await readBody(request, bodyBytesMax, 'try a smaller scenario');
-        return await play(worlds.build, decoded(body), wallMsMax, request.signal);
+        return await play(worlds.build, bodyText(body), wallMsMax, request.signal);
       } catch (error) {
         if (isTrap(error)) worlds.onTrap(error);
         throw error;
@@ -101,11 +98,9 @@ async function play(
       const now = performance.now();
       spentMs += now - previous || ASSUMED_SLICE_MS;
       previous = now;
-      const isTooLarge = world.isTooLarge?.();
-      if (spentMs < wallMsMax && !isTooLarge) continue;
+      if (spentMs < wallMsMax) continue;
       const at = Math.floor(world.frame()[NOW] ?? 0);
-      const kind = isTooLarge ? 'memory limit' : `time limit of ${wallMsMax / 1000} s`;
-      const limit = `the ${kind} was reached`;
+      const limit = `the time limit of ${wallMsMax / 1000} s was reached`;
       throw new Refusal(
         503,
         `${limit} after ${at} of ${until} simulated ms; try a smaller scenario`,
@@ -122,14 +117,5 @@ function built(build: WorldOptions['build'], scenario: string): World {
     return build(scenario);
   } catch (thrown) {
     return badRequest(thrown);
-  }
-}
-
-function decoded(bytes: Uint8Array): string {
-  try {
-    return textOf(bytes);
-  } catch (thrown) {
-    const found = thrown instanceof Error ? thrown.message : String(thrown);
-    throw new Refusal(400, `body: found ${found}, allowed a scenario’s JSON in UTF-8 or UTF-16`);
   }
 }

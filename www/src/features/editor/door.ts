@@ -15,7 +15,6 @@ import type { Writing } from './writing';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past' | 'guide'>;
 
-const BYTES_MAX = 10_000_000;
 /** A script begins so long before its first act: time to see the ring at rest. */
 const BEFORE_MS = 300;
 /** A scenario begins with a brace, with a comment, or with what set it off elsewhere. */
@@ -73,14 +72,9 @@ export class Door {
 
   /** The last of them stays open; all are in the menu. */
   async #read(files: readonly File[]): Promise<void> {
+    const { readScenario } = await import('../../state/scenario-files');
     for (const file of files) {
-      const { name, size } = file;
-      if (size > BYTES_MAX) {
-        throw new Error(`${name}: found ${size} bytes, allowed up to ${BYTES_MAX}`);
-      }
-      const bytes = new Uint8Array(await file.arrayBuffer());
-      const text = await this.#app.session.ask('decode', { name, bytes });
-      await this.open(newOwn(name.replace(/\.\w+$/, ''), text));
+      await this.open(newOwn(file.name.replace(/\.\w+$/, ''), await readScenario(file)));
     }
   }
 

@@ -2,14 +2,16 @@
 
 import { html, type LitElement, nothing, type TemplateResult } from 'lit';
 import cart from '../../../content/labs/cart.json?raw';
+import { fileText } from '../../../shared/file-text.ts';
 import { LAB_BYTES_MAX, type Lab, parseLab } from '../../../shared/lab/file.ts';
 import { plannedTests, type TestResult } from '../../../shared/lab/report.ts';
-import { decodeText, SOURCE_BYTES_MAX, STARTER } from '../../../shared/lab/source.ts';
+import { SOURCE_BYTES_MAX, STARTER, withNewlines } from '../../../shared/lab/source.ts';
 import type { Outcome } from '../../../shared/lab/watchdog.ts';
 import type { App } from '../../state/app';
 import { DRAFT_KEY } from '../../state/content/storage-keys';
 import { keyOf } from '../../state/key-press';
 import { loadDraft, saveDraft } from '../../state/lab-draft';
+import { readUpTo } from '../../state/read-stream';
 import type { Cover } from '../../state/ui-state';
 import { adopt } from '../../ui/adopt';
 import coverStyles from '../../ui/cover.css?inline';
@@ -34,23 +36,26 @@ let left: { lab: string; outcome: Outcome | null; checked: string; hints: number
 
 /** Loads the built-in lab `cart`, or the lab file at an address. Returns what opens its page. */
 export async function loadLab(app: Deps, host: LitElement, name: string): Promise<() => Cover> {
-  const text = name === 'cart' ? cart : await fetchLab(name);
+  const bytes = name === 'cart' ? null : await fetchLab(name);
   let lab: Lab;
   try {
-    lab = parseLab(text);
+    lab = parseLab(bytes ? fileText(bytes) : cart);
   } catch (error) {
     throw new Error(`The lab file ${name} is invalid: ${(error as Error).message}`);
   }
   return () => new LabPage(app, host, lab);
 }
 
-async function fetchLab(address: string): Promise<string> {
+async function fetchLab(address: string): Promise<Uint8Array> {
   const allowed = 'allowed cart, or the address of a lab file';
   if (!/\/|\.json$/.test(address)) throw new Error(`lab: found ${address}, ${allowed}`);
   const response = await fetch(new URL(address, document.baseURI)).catch(() => null);
-  const bytes = response?.ok ? new Uint8Array(await response.arrayBuffer()) : null;
-  if (bytes && bytes.length <= LAB_BYTES_MAX) return decodeText(bytes);
-  const found = bytes ? 'more than 1 MB' : response ? `status ${response.status}` : 'no response';
+  let found = response ? `status ${response.status}` : 'no response';
+  if (response?.ok && response.body) {
+    const bytes = await readUpTo(response.body, LAB_BYTES_MAX);
+    if (bytes) return bytes;
+    found = 'more than 1 MB';
+  }
   throw new Error(`lab: found ${found} at ${address}, ${allowed}`);
 }
 
@@ -163,14 +168,14 @@ class LabPage implements Cover {
 
   async #openFile(file: File | undefined): Promise<void> {
     if (!file) return;
-    const bytes = file.size > SOURCE_BYTES_MAX ? null : await file.arrayBuffer().catch(() => null);
-    const source = bytes && decodeText(new Uint8Array(bytes));
-    if (source !== null && !source.includes('\0')) {
-      this.#replace(source, `Opened ${file.name}.`);
-      return;
+    try {
+      if (file.size > SOURCE_BYTES_MAX) throw new Error('it is larger than 200 kB');
+      const source = fileText(new Uint8Array(await file.arrayBuffer()));
+      this.#replace(withNewlines(source), `Opened ${file.name}.`);
+    } catch (error) {
+      this.#notice = { text: `${file.name} was not opened: ${(error as Error).message}.` };
+      this.app.ui.changed();
     }
-    this.#notice = { text: `${file.name} was not opened. Choose a text file of up to 200 kB.` };
-    this.app.ui.changed();
   }
 
   #save = (): void => save('cart.js', new Blob([this.#editor.source], { type: 'text/javascript' }));

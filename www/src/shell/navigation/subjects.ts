@@ -118,9 +118,6 @@ const startOfJson = (app: App, subject: Subject, scenario: ScenarioJson, step: n
     : { subject, load: () => begin(app, scenario, subject) };
 
 async function fetched(address: string): Promise<string> {
-  const url = new URL(address, document.baseURI);
-  const response = await fetch(url).catch(() => null);
-  if (response?.ok) return response.text();
-  const found = response ? `HTTP status ${response.status}` : 'no readable response (check CORS)';
-  throw new Error(`scenario: found ${found} at ${url}, allowed a scenario’s JSON`);
+  const { fetchScenario } = await import('../../state/scenario-files');
+  return fetchScenario(address);
 }
