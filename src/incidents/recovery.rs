@@ -41,8 +41,11 @@ impl Suspects {
 pub struct Findings<'k> {
     /// One for each running member. They matter only while a member is down or cut off.
     pub suspects: Vec<Suspects>,
-    /// The keys that need something, in order.
+    /// The keys that need something, in order. One that needs a handoff may be left out, unless it
+    /// needed a copy at the previous check.
     pub needs: Vec<(&'k Key, Need)>,
+    /// How many further keys need only a restart.
+    pub more_intact: u32,
     /// Whether further keys, which were not examined, may need something.
     pub is_partial: bool,
 }
@@ -132,6 +135,7 @@ impl RecoveryMeter {
         recovery.repairs.is_complete = false;
         if let Some(findings) = findings {
             self.repairs.update(&mut recovery.repairs, &findings.needs, at, has_fault);
+            recovery.repairs.intact += findings.more_intact;
             recovery.repairs.is_complete &= !findings.is_partial;
             recovery.noticed = noticed(&findings.suspects, outstanding.down.len());
             if faults >= self.worst.0.max(1) {

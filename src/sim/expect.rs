@@ -138,13 +138,23 @@ impl Predicate {
 
     /// Returns whether it, or any part of it, asks for the ring's status.
     pub(crate) fn is_about_status(&self) -> bool {
+        self.has_part(|part| matches!(part, Predicate::Status { .. }))
+    }
+
+    /// Returns whether it, or any part of it, asks about the invariants of every key.
+    pub(crate) fn is_about_all_keys(&self) -> bool {
+        self.has_part(|it| {
+            matches!(it, Predicate::Invariants { .. } | Predicate::Kept { key: None })
+        })
+    }
+
+    fn has_part(&self, is_wanted: fn(&Predicate) -> bool) -> bool {
         match self {
             Predicate::All(parts) | Predicate::Any(parts) => {
-                parts.iter().any(Self::is_about_status)
+                parts.iter().any(|part| part.has_part(is_wanted))
             }
-            Predicate::Not(inner) => inner.is_about_status(),
-            Predicate::Status { .. } => true,
-            _ => false,
+            Predicate::Not(inner) => inner.has_part(is_wanted),
+            _ => is_wanted(self),
         }
     }
 

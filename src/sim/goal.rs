@@ -4,7 +4,6 @@
 use crate::base::time::{Instant, Span};
 use crate::sim::expect::Predicate;
 use crate::sim::timeline::Timeline;
-use crate::sim::world::answer::holds;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reached {
@@ -42,7 +41,7 @@ pub fn play_until(
             let is_there = timeline.advance(to, 1);
             (is_there, !is_there)
         };
-        if is_asked && holds(goal, timeline.world()) {
+        if is_asked && timeline.holds(goal) {
             return Reached::Goal;
         }
         if is_there {

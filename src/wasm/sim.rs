@@ -20,7 +20,6 @@ use crate::sim::scenario::{Scenario, place};
 use crate::sim::timeline::{StepKind, Timeline, beats};
 use crate::sim::why::About;
 use crate::sim::world::World;
-use crate::sim::world::answer::holds;
 use crate::wasm::{frame, heap, said, to_js};
 
 mod health;
@@ -143,9 +142,9 @@ impl Sim {
     }
 
     /// Whether a predicate is so now.
-    pub fn holds(&self, question: &str) -> Result<bool, JsError> {
+    pub fn holds(&mut self, question: &str) -> Result<bool, JsError> {
         let question = self.timeline.scenario().goal(question, &self.since).map_err(said)?;
-        Ok(holds(&question, self.world()))
+        Ok(self.timeline.holds(&question))
     }
 
     /// One `event`, `message` or gossip `round` on. False when nothing is left to happen.

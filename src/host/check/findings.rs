@@ -52,6 +52,7 @@ impl Check {
         Some(Findings {
             suspects: suspects.collect(),
             needs,
+            more_intact: 0,
             is_partial: is_any_unknown
                 || !(self.is_exact() && (self.lists_keys || are_all_present)),
         })

@@ -328,8 +328,34 @@ impl Oracle {
     ) {
         if !self.is_up_to_date(disks.clone()) {
             self.look(moment, disks);
+        } else if cfg!(debug_assertions) {
+            // So every test and swarm checks that no change goes unlisted.
+            let before = self.violations();
+            self.look(moment, disks);
+            assert_eq!(self.violations(), before, "a violation at a key that has not changed");
         }
         self.changes = Changes::Listed(Vec::new());
+    }
+
+    /// Like [`Self::look_at_changes`], but leaves a violation for that to find. A question from
+    /// outside the script must not change when a violation is recorded.
+    pub(crate) fn skip_harmless_changes<'d>(
+        &mut self,
+        moment: CheckedAt,
+        disks: impl Iterator<Item = &'d Disk> + Clone,
+    ) {
+        if !self.is_up_to_date(disks.clone()) {
+            let mut copy = self.clone();
+            copy.look(moment, disks);
+            if copy.violations() > self.violations() {
+                return;
+            }
+        }
+        self.changes = Changes::Listed(Vec::new());
+    }
+
+    fn violations(&self) -> usize {
+        self.checks_as_promised().iter().filter(|check| check.broken.is_some()).count()
     }
 
     /// Returns true if [`Self::look`] is certain to find no new violation.
@@ -462,7 +488,7 @@ mod tests {
             oracle.look_at_changes(at(3), [&empty].into_iter());
             is_ok(&oracle, "acknowledged-writes-survive")
         };
-        assert!(survives_after(&|_| {}), "an unchanged key is not examined again");
+        assert!(checked.is_up_to_date([&empty].into_iter()), "an unchanged key is not examined");
         let gone = Write::RecordGone { key: key.clone() };
         assert!(!survives_after(&|oracle| oracle.on_write(&disk.stored, &gone)));
         assert!(!survives_after(&Oracle::on_crash));

@@ -106,7 +106,7 @@ pub fn evaluate(predicate: &Predicate, world: &World) -> (bool, String) {
 }
 
 fn status(world: &World, wanted: StatusWord) -> (bool, String) {
-    let RingHealth { status, keys, hints, .. } = world.health().health;
+    let RingHealth { status, keys, hints, .. } = world.ring_health();
     let found = match status {
         HealthStatus::Healthy => StatusWord::Healthy,
         HealthStatus::Degraded => StatusWord::Degraded,

@@ -27,7 +27,7 @@ impl Sim {
             true => self.timeline.monitor_from_start(),
             false => self.timeline.monitor_health(),
         }
-        to_js(&self.world().health().health)
+        to_js(&self.world().ring_health())
     }
 
     /// Returns the outcomes of all requests since the start of the run, or since `resetOutcomes`.

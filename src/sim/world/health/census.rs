@@ -1,8 +1,9 @@
 //! Keeps the state of every key current, by reassessing only the keys that have changed.
 
-use super::key::{Assessor, KeyHealth};
+use super::impaired::Impaired;
+use super::key::Assessor;
 use super::lost_writes::LostWrites;
-use crate::api::health::{KeyCounts, Restored};
+use crate::api::health::Restored;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::map::Map;
@@ -27,8 +28,7 @@ pub(in crate::sim::world) enum Mechanism {
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Census {
-    /// The keys that are not replicated.
-    pub impaired: Map<Key, KeyHealth>,
+    pub impaired: Impaired,
     /// The keys that have siblings, in order.
     pub siblings: Vec<Key>,
     pub lost_writes: LostWrites,
@@ -76,7 +76,8 @@ impl Census {
 
     /// Records that a node has written the key. Only a replica that lacked it is restored.
     pub fn on_write(&mut self, node: NodeId, key: &Key, mechanism: Mechanism) {
-        let lacked = self.impaired.get(key).is_some_and(|health| health.lacking.contains(&node));
+        let lacked =
+            self.impaired.all().get(key).is_some_and(|health| health.lacking.contains(&node));
         let change = self.change(key);
         change.mechanism = change.mechanism.or(lacked.then_some(mechanism));
     }
@@ -103,6 +104,7 @@ impl Census {
         let default = if has_moved { Mechanism::Transfer } else { Mechanism::Restart };
         let (assessor, owed) = (Assessor::new(world, at), world.seen.oracle.owed());
         let changed = std::mem::take(&mut self.changed);
+        self.impaired.begin_check();
         let mut restored = Restored::default();
         let unchanged = Change::default();
         let every = (before != Some(now)).then(|| owed.all().map(|(key, _)| key));
@@ -127,31 +129,26 @@ impl Census {
                 (Ok(index), false) => _ = self.siblings.remove(index),
                 _ => {}
             }
-            match health {
-                Some(health) => _ = self.impaired.insert(key.clone(), health),
-                None if self.impaired.remove(key).is_some()
-                    && !owed.of_key(key).is_empty()
-                    && !world.is_visitors_key(key) =>
-                {
-                    *match change.mechanism.unwrap_or(default) {
-                        Mechanism::Restart => &mut restored.restart,
-                        Mechanism::Handoff => &mut restored.handoff,
-                        Mechanism::ReadRepair => &mut restored.read_repair,
-                        Mechanism::AntiEntropy => &mut restored.anti_entropy,
-                        Mechanism::Transfer => &mut restored.transfer,
-                        Mechanism::Write => &mut restored.write,
-                    } += 1;
-                }
-                None => {}
+            let is_replicated = health.is_none();
+            let is_restored = self.impaired.set(key, health) && is_replicated;
+            if is_restored && !owed.of_key(key).is_empty() && !world.is_visitors_key(key) {
+                *match change.mechanism.unwrap_or(default) {
+                    Mechanism::Restart => &mut restored.restart,
+                    Mechanism::Handoff => &mut restored.handoff,
+                    Mechanism::ReadRepair => &mut restored.read_repair,
+                    Mechanism::AntiEntropy => &mut restored.anti_entropy,
+                    Mechanism::Transfer => &mut restored.transfer,
+                    Mechanism::Write => &mut restored.write,
+                } += 1;
             }
         }
         restored
     }
 
-    /// Counts the keys that are not replicated.
-    pub fn impaired_counts(&self) -> KeyCounts {
-        let mut counts = KeyCounts::default();
-        self.impaired.values().for_each(|health| counts.add(health.state));
-        counts
+    /// Drops the keys that no refresh up to the present visits. Only the totals stay complete.
+    pub fn narrow(&mut self, world: &World) {
+        if self.conditions == Some(Conditions::of(world, world.now)) {
+            self.impaired.narrow_to(self.changed.keys());
+        }
     }
 }

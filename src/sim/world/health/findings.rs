@@ -1,8 +1,10 @@
 //! Collects what `RecoveryMeter` needs to know of a simulated ring.
 
 use super::census::Census;
+use super::key::KeyHealth;
 use crate::api::health::{HintGroup, RingHealth};
 use crate::incidents::recovery::{Findings, Suspects};
+use crate::incidents::repairs::Need;
 use crate::sim::world::World;
 
 impl World {
@@ -22,9 +24,11 @@ impl World {
         census: &'c Census,
         health: &RingHealth,
     ) -> Findings<'c> {
-        let counted = census.impaired.iter().filter(|(key, _)| !self.is_visitors_key(key));
-        let needs = counted.map(|(key, it)| (key, it.need)).collect();
-        let mut findings = Findings { needs, ..Findings::default() };
+        let is_listed = |it: &KeyHealth| !it.is_visitors && it.need != Need::Restart;
+        let listed = census.impaired.notable().filter(|(_, it)| is_listed(it));
+        let needs = listed.map(|(key, it)| (key, it.need)).collect();
+        let more_intact = census.impaired.totals.intact;
+        let mut findings = Findings { needs, more_intact, ..Findings::default() };
         if health.outstanding.has_fault() {
             let members = self.truth().joined().map(|member| member.node);
             let running = members.filter(|&node| self.machine(node).is_up());

@@ -25,6 +25,8 @@ pub(super) struct KeyHealth {
     pub lacking: SmallVec<[NodeId; 3]>,
     pub obstacle: Option<Obstacle>,
     pub need: Need,
+    /// See `World::is_visitors_key`.
+    pub is_visitors: bool,
 }
 
 /// Why no background work will complete a key's replicas.
@@ -166,7 +168,8 @@ impl Subject<'_, '_> {
             true => Need::Lost,
             false => Need::of(lacking.iter().map(|&node| self.replica(node, &writes))),
         };
-        Some(KeyHealth { state, lost, is_offline, lacking, obstacle, need })
+        let is_visitors = self.assessor.world.is_visitors_key(self.key);
+        Some(KeyHealth { state, lost, is_offline, lacking, obstacle, need, is_visitors })
     }
 
     fn replica(&self, node: NodeId, writes: &[&Version]) -> Replica {

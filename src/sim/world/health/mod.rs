@@ -12,6 +12,7 @@ mod cut_sides;
 mod findings;
 mod gossip_tap;
 mod history;
+mod impaired;
 mod key;
 mod load;
 mod lost_writes;
@@ -324,14 +325,26 @@ impl World {
 
     /// Returns the current health. Unless the world is monitored, this examines every key.
     pub(crate) fn health(&self) -> Assessment<'_> {
+        self.assess(|_| {})
+    }
+
+    /// Returns the summary of [`Self::health`], without copying the state of every key.
+    pub(crate) fn ring_health(&self) -> RingHealth {
+        let health = self.assess(|census| census.narrow(self)).health;
+        debug_assert!(health == self.health().health);
+        health
+    }
+
+    fn assess(&self, prepare: impl FnOnce(&mut Census)) -> Assessment<'_> {
         let (mut monitor, tick) = match &self.seen.monitor {
             Some(monitor) => (Monitor::clone(monitor), self.seen.next_check),
             None => (Monitor::starting(self), tick_after(self.now)),
         };
+        prepare(&mut monitor.census);
         let tick = monitor.check_until(self, tick, self.now);
         let mut health = monitor.check(self, self.now, tick);
         health.keys.replicated =
-            (self.seen.oracle.owed().key_count() - monitor.census.impaired.len()) as u32;
+            self.seen.oracle.owed().key_count() as u32 - monitor.census.impaired.totals.keys;
         Assessment { health, world: self, monitor }
     }
 
@@ -436,7 +449,7 @@ impl Assessment<'_> {
 
     pub fn keys(&self) -> impl Iterator<Item = (&Key, KeyState)> {
         // Both are in key order, and every impaired key is tracked.
-        let mut impaired = self.monitor.census.impaired.iter().peekable();
+        let mut impaired = self.monitor.census.impaired.all().iter().peekable();
         self.world.tracked_keys().map(move |key| {
             let found = impaired.next_if(|&(other, _)| other == key);
             (key, found.map_or(KeyState::Replicated, |(_, health)| health.state))
@@ -446,7 +459,7 @@ impl Assessment<'_> {
     /// Returns the state of a key, if it has an acknowledged write.
     pub fn state_of(&self, key: &Key) -> Option<KeyState> {
         let is_tracked = !self.world.seen.oracle.owed().of_key(key).is_empty();
-        let impaired = self.monitor.census.impaired.get(key);
+        let impaired = self.monitor.census.impaired.all().get(key);
         is_tracked.then(|| impaired.map_or(KeyState::Replicated, |health| health.state))
     }
 

@@ -53,7 +53,7 @@ impl World {
 
     /// Returns whether anti-entropy can give a running replica a key that no hint will bring.
     fn can_copy_keys(&self, census: &Census) -> bool {
-        let mut short = census.impaired.iter().filter(|(_, health)| health.need == Need::Copy);
+        let mut short = census.impaired.notable().filter(|(_, health)| health.need == Need::Copy);
         self.setup.config.anti_entropy
             && short.any(|(key, health)| {
                 let replicas = self.replicas_of(key).iter();

@@ -2,7 +2,7 @@
 
 use super::census::Census;
 use super::key::Obstacle;
-use crate::api::health::{HealthStatus, KeyState, Outstanding, RingHealth};
+use crate::api::health::{HealthStatus, Outstanding, RingHealth};
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::rng::Probability;
@@ -37,10 +37,8 @@ impl World {
             let moving = ring.partitions().filter(|&it| ring.homes(it) != ring.targets(it));
             outstanding.moving = moving.count() as u32;
         }
-        let (mut is_lacking, mut is_offline) = (false, false);
-        for (key, health) in census.impaired.iter() {
-            is_lacking |= health.state != KeyState::Lost || !health.lacking.is_empty();
-            is_offline |= health.is_offline;
+        let totals = census.impaired.totals;
+        for (key, health) in census.impaired.notable() {
             match health.obstacle {
                 Some(Obstacle::OnlyInHints) => outstanding.need_handoff += 1,
                 Some(_) if self.is_repaired_by_reads(key, at) => {}
@@ -52,13 +50,13 @@ impl World {
 
         // Hints that are never delivered do not count once every key is replicated.
         let has_hints = hints > 0 && config.hinted_handoff;
-        let has_work = is_lacking || is_leaving || has_hints || ring.is_moving();
+        let has_work = totals.lacking > 0 || is_leaving || has_hints || ring.is_moving();
         if !has_work {
             outstanding.refused.clear();
         }
-        let is_stuck = is_offline || self.is_removal_stuck();
+        let is_stuck = totals.offline > 0 || self.is_removal_stuck();
         let status = if is_stuck { HealthStatus::Degraded } else { outstanding.status(has_work) };
-        let (keys, discarded) = (census.impaired_counts(), census.lost_writes.losses.discards());
+        let (keys, discarded) = (totals.by_state, census.lost_writes.losses.discards());
         RingHealth { status, keys, hints, discarded, outstanding }
     }
 

@@ -93,6 +93,10 @@ fn the_states_equal_a_recount_and_a_healthy_ring_lacks_no_replica() {
             world.run_to(at(ms), u64::MAX);
             let assessment = world.health();
             let status = assessment.health.status;
+            let mut counts = crate::api::health::KeyCounts::default();
+            assessment.keys().for_each(|(_, state)| counts.add(state));
+            assert_eq!(assessment.health.keys, counts, "seed {seed} at {ms}");
+            assert_eq!(world.ring_health(), assessment.health, "seed {seed} at {ms}");
             for (key, state) in assessment.keys() {
                 let is_settled = matches!(state, KeyState::Replicated | KeyState::Lost);
                 assert!(is_settled || status != HealthStatus::Healthy, "seed {seed} at {ms}");
