@@ -13,6 +13,12 @@ function read(pid, file) {
   }
 }
 
+/** Returns the processor time of the children that have ended. */
+export function childrenSeconds() {
+  const fields = read('self', 'stat').split(') ')[1].split(' ');
+  return (Number(fields[13]) + Number(fields[14])) / TICKS_PER_SECOND;
+}
+
 /** Returns the processor time so far, and the memory (PSS), of those with this command line. */
 export function usageOf(pattern) {
   const all = readdirSync('/proc')

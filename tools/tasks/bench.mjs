@@ -3,6 +3,7 @@
 
 import { pathToFileURL } from 'node:url';
 import { readFlags } from '../lib/flags.mjs';
+import { buildCommand } from '../lib/package.mjs';
 import { ensurePage, ensureQuickPage } from '../lib/page.mjs';
 import { inRoot } from '../lib/paths.mjs';
 import { buildProgram } from '../lib/target.mjs';
@@ -21,6 +22,7 @@ const BENCHMARKS = {
   workloads: { needs: [buildProgram, releaseModules], flags: ['runs'] },
   peers: { needs: [buildProgram], flags: ['runs'] },
   growth: { needs: [buildProgram] },
+  scaling: { needs: [ensurePage, buildCommand], flags: ['only'] },
   search: { needs: [buildProgram, releaseModules] },
   history: { needs: [releaseModules] },
   faults: { needs: [releaseModules], key: 'faults' },
