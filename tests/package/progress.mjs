@@ -27,6 +27,17 @@ export function progressTests(program, folder) {
     assert.match(progress('--set', 'week-3', 'ann.json').stderr, /not the link of a set/);
   });
 
+  test('progress passes on no terminal codes', () => {
+    const sample = JSON.parse(SAMPLE);
+    const write = (name, changes) =>
+      writeFileSync(join(folder, name), JSON.stringify({ ...sample, ...changes }));
+    write('red.json', { name: '\x1b[31mAnn\x1b[0m' });
+    write('clear.json', { puzzles: { '\x1b[2J\x07x': 'many' } });
+    const { stdout, stderr } = progress('red.json', 'clear.json');
+    assert.match(stdout, /"red\.json","Ann",2,1,/);
+    assert.match(stderr, /damaged: puzzles\. ?x is/);
+  });
+
   test('progress reads a folder, writes --out, and warns of another set', () => {
     mkdirSync(join(folder, 'class', 'zoë'), { recursive: true });
     for (const name of ['ann.json', 'zoë/p.TXT', '._ann.json', 'essay.pdf']) {

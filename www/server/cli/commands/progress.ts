@@ -2,6 +2,7 @@
 
 import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { stripVTControlCharacters } from 'node:util';
 import { initSync, Sim } from '../../../pkg/dynamo_playground.js';
 import { type Cell, csv } from '../../../shared/csv.ts';
 import { ClassTable } from '../../../shared/practice/class-table.ts';
@@ -46,8 +47,8 @@ export function main(args: string[]): void {
   for (const file of files) {
     try {
       const progress = readFile(file);
-      rows.push(table.row(file, progress));
-      if (table.lacksSet(progress)) say(`! ${file} has no answers for this set. Check the link.`);
+      rows.push(table.row(file, { ...progress, name: stripVTControlCharacters(progress.name) }));
+      if (table.lacksSet(progress)) warn(`! ${file} has no answers for this set. Check the link.`);
     } catch (error) {
       refuse(file, systemReason(error));
     }
@@ -57,8 +58,13 @@ export function main(args: string[]): void {
   else write(values.out, rows);
 }
 
+/** A student chooses the file's name and content, and must not control the teacher's terminal. */
+function warn(line: string): void {
+  say(stripVTControlCharacters(line).replace(/\p{Cc}/gu, ' '));
+}
+
 function refuse(path: string, reason: string): void {
-  say(`✕ ${path} was not marked: ${reason}`);
+  warn(`✕ ${path} was not marked: ${reason}`);
   process.exitCode = BAD_INPUT;
 }
 
@@ -85,7 +91,7 @@ function filesIn(folder: string): string[] {
     if (HIDDEN.test(entry.name)) return [];
     if (entry.isDirectory()) return filesIn(path);
     if (READ.test(entry.name)) return path;
-    if (!/\.csv$/i.test(entry.name)) say(`! ${path} was skipped: it is not a .json or .txt file`);
+    if (!/\.csv$/i.test(entry.name)) warn(`! ${path} was skipped: it is not a .json or .txt file`);
     return [];
   });
 }
