@@ -55,14 +55,9 @@ export function commandCases(t) {
     return `${scratch}/class-${size}`;
   };
   const lab = json('www/content/labs/cart.json');
-  const solution = `
-    function merge(siblings) { return [...new Set(siblings.flat())]; }
-    function add(cart, item) { return merge([cart, [item]]); }
-    function remove(cart, item) { return cart.filter((other) => other !== item); }
-    function items(cart) { return cart; }`;
   const graded = (random) => [
     ...['lab', file('lab.json', { ...lab, random: { ...lab.random, ...random } })],
-    file('cart.js', solution),
+    inRoot('tests/fixtures/lab/tagged-adds.js'),
   ];
   return [
     command('run', 4000, 'puts', (size) => ['run', checkedPuts(size)]),
@@ -77,8 +72,8 @@ export function commandCases(t) {
     command('experiment staleness', 100, 'puts', (size) => {
       return ['experiment', 'staleness', '--puts', size];
     }),
-    command('lab, histories', 50, 'histories', (histories) => graded({ histories }), [0, 1]),
-    command('lab, steps', 10, 'steps', (steps) => graded({ steps }), [0, 1]),
+    command('lab, histories', 50, 'histories', (histories) => graded({ histories })),
+    command('lab, steps', 10, 'steps', (steps) => graded({ steps })),
     command('progress, files', 100, 'files', (size) => ['progress', classOf(size)]),
     command('progress, answers', 500, 'answers', (size) => {
       return ['progress', file('progress.json', { ...progress, practice: answers(size) })];

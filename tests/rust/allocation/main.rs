@@ -19,6 +19,7 @@ use dynamo_playground::protocol::message::{
 };
 use dynamo_playground::sim::disk::Disk;
 
+mod growth;
 mod timeline;
 mod wire;
 
