@@ -78,7 +78,7 @@ test('what is pasted plays; what is no text is refused by name', async ({ page }
   }, BY_HAND);
   await expect(ring.node('D')).toHaveCount(0);
   await drop(page, 'cat.png', Buffer.from([0x89, 0x50, 0x4e, 0x47]));
-  await expect(page.getByRole('alert')).toContainText('cat.png, line 1, column 1: found the byte');
+  await expect(page.getByRole('alert')).toContainText('cat.png: it is not text in UTF-8');
   await expect(ring.node('C')).toBeVisible();
 });
 
