@@ -1,6 +1,6 @@
 /** Turns a file's bytes into text. A byte order mark selects UTF-16; anything else is UTF-8. */
 
-import { getBOMEncoding } from '@exodus/bytes/encoding-lite.js';
+import { getBOMEncoding } from './byte-order-mark.mjs';
 
 const STRICT = { fatal: true, ignoreBOM: false };
 const NOT_TEXT = 'it is not text in UTF-8, or in UTF-16 with a byte order mark. Save it as UTF-8';

@@ -135,7 +135,8 @@ mod tests {
     fn asking_again_gives_the_answer_of_asking_anew_after_every_event() {
         let text = r#"{ "version": 1, "seed": 1, "until_ms": 60000,
           "config": { "nodes": 5, "network": { "loss": 0.05 } }, "script": [
-            { "at_ms": 0, "workload": { "keys": 20, "ops_per_second": 5, "for_ms": 30000 } },
+            { "at_ms": 0, "workload":
+              { "clients": 2, "keys": 20, "ops_per_second": 5, "for_ms": 30000 } },
             { "at_ms": 4000, "crash": { "node": "B", "disk": "lose" } },
             { "at_ms": 4001, "restart": { "node": "B" } },
             { "at_ms": 9000, "put": { "key": "k", "value": "v" } },
