@@ -164,12 +164,12 @@ test('a teacher jumps to a part of the lecture, looks up a lesson, and resumes',
   await page.goto('/?course');
   await button(page, /^Present a lecture/).click();
   await button(page, /^Who notices an outdated copy/).click();
-  for (const text of ['Hints can get lost', 'read repair']) {
+  for (const text of ['get no hint', 'This is read repair', 'So we rewind', 'Who will notice?']) {
     await expect(told).toContainText(text);
     await page.keyboard.press('PageDown');
   }
   await expect(button(page, /Not sure/)).toBeVisible();
-  await expect(wall.getByRole('slider')).toHaveAttribute('aria-valuetext', '1 of 3');
+  await expect(wall.getByRole('slider')).toHaveAttribute('aria-valuetext', '2 of 4');
   await page.keyboard.press('PageDown');
   await expect(wall.locator('.why2')).toBeVisible();
   await page.keyboard.press('PageDown');

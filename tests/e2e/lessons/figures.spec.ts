@@ -60,8 +60,11 @@ test('in a lecture, the keyboard works the quorums, and the clicker goes on', as
   await page.keyboard.press('PageDown');
   await expect(page.locator('.lesson')).toContainText('Take W = 1');
   await page.keyboard.press('PageDown');
-  await expect(page.locator('.lesson')).toContainText('But B or C might answer first');
+  await expect(page.locator('.lesson')).toContainText('The eggs have not reached C');
+  await expect(page.locator('.quorums')).toContainText('Stale read: only milk');
   await page.keyboard.press('PageDown');
+  await button(page, /^Read from A/).press('Enter');
+  await expect(finding(page)).toContainText('Ann sees milk, eggs');
   await button(page, /^Read from C/).press('Enter');
   await expect(finding(page)).toContainText('Stale read');
   for (const name of ['W', 'R']) await page.getByRole('slider', { name }).press('ArrowRight');
@@ -109,6 +112,7 @@ test.describe('on a phone', () => {
     await write('A');
     await expect(finding(page)).toContainText('[A:2]');
     await next.tap();
+    await reader.read(CLOCKS[0]?.after);
     await reader.read(CLOCKS[1]?.before);
     await expect(finding(page)).toContainText('Bob reads V2');
     await write('B');

@@ -95,12 +95,14 @@ export const ACTS: Record<string, Act> = {
     await send(reader, 'Bob reads', { Node: 'A' });
   },
   '06': async (reader) => {
-    await send(reader, 'Ann writes', { Value: 'jam, milk' });
+    await send(reader, 'Ann writes', { Value: 'jam, milk, tea' });
     await isTold(reader, 'became a sibling');
     await send(reader, 'Ann reads');
     await expect(reader.page.getByText(/reads\s+2 versions/)).toBeVisible();
     await send(reader, 'Ann writes', { Context: 'the read’s context' });
-    await expect(reader.page.locator('.graph .newest')).toHaveText([/^\s*jam, milk.*Stored on/s]);
+    await expect(reader.page.locator('.graph .newest')).toHaveText([
+      /\sjam, milk, tea.*Stored on/s,
+    ]);
     await send(reader, 'Ann reads');
   },
   '07': async (reader) => {

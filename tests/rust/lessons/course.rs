@@ -185,7 +185,7 @@ fn likely_mistakes_get_the_feedback_that_fits() {
     let get = |key, via| json!({ "get": { "key": key, "via": via } });
     let kill = |node| json!({ "crash": { "node": node } });
     let write = |via| put("cart:ann", "tea", via);
-    let mut without_jam = put("cart:ann", "milk", "A");
+    let mut without_jam = put("cart:ann", "milk, tea", "A");
     without_jam["put"]["context"] = json!("merged");
     let isolate_c = json!({ "cut": { "from": ["C"], "to": ["A", "B", "D", "E", "F"] } });
     let mistakes = [
@@ -200,7 +200,7 @@ fn likely_mistakes_get_the_feedback_that_fits() {
         (5, json!([write("A"), get("cart:ann", "B")]), "was up to date"),
         (5, json!([isolate_c, write("C")]), "The write timed out"),
         (6, json!([without_jam]), "not what Ann wants"),
-        (6, json!([put("cart:ann", "jam, milk", "A")]), "became a sibling"),
+        (6, json!([put("cart:ann", "jam, milk, tea", "A")]), "became a sibling"),
         (7, json!([put("seat:13", "Ann", "A"), put("seat:13", "Bob", "A")]), "superseded"),
         (8, json!([get("cart:50", "A")]), "only the key that was read"),
         (9, json!([kill("B")]), "still a member"),

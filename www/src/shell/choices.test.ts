@@ -9,6 +9,7 @@ import { QUESTIONS } from '../features/shop/questions';
 import { withAsk } from '../state/content/format';
 import { LECTURE, LESSONS } from '../state/content/lessons';
 import type { ScenarioJson } from '../state/content/scenarios';
+import { screensOf } from '../state/content/screens';
 import { lessonToContinue, progressOf, questionsOf } from '../state/guide/progress';
 import { type Ballot, QUESTION_IDS } from '../state/teaching';
 
@@ -160,20 +161,29 @@ test('in the core, each wrong choice of a prediction has its own rebuttal, and n
   expect(core.filter(isFaulty).map(nameOf)).toEqual([]);
 });
 
-describe('what release 0.11.0 stored', () => {
-  /** Each of its questions as a class stored it, with the index of the right choice. */
-  const STORED: Required<Omit<Poll, 'rounds'>>[] = read(
-    'tests/fixtures/released/polls-0826de5.jsonl',
-  )
+/** A question as a class stored it, with the index of the right choice. */
+type StoredPoll = Required<Omit<Poll, 'rounds'>>;
+
+const released = <Row>(file: string): Row[] =>
+  read(`tests/fixtures/released/${file}`)
     .trim()
     .split('\n')
     .map((line) => JSON.parse(line));
+
+/** Every step of that release's lessons, with the numbers of its first and last screen. */
+const STEPS_OF_0_13 = released<StoredPoll & { screens: number[] }>('steps-9845da1.jsonl');
+
+describe.each([
+  // That step asks another question now.
+  ['0.11.0', released<StoredPoll>('polls-0826de5.jsonl'), ['Read repair and Merkle trees, step 9']],
+  ['0.13.0', STEPS_OF_0_13.filter(({ question }) => question), []],
+])('what release %s stored', (_, STORED: StoredPoll[], replaced) => {
   const current = ({ lesson, step }: Ballot) =>
     ALL.find((one) => one.lesson === lesson && one.step === step);
 
   // A new wording that keeps the meaning needs a row in features/classroom/reworded.json.
   test('a class keeps every vote, and those for the right choice stay beside it', () => {
-    const isLost = ({ correct, ...asked }: (typeof STORED)[number]) => {
+    const isLost = ({ correct, ...asked }: StoredPoll) => {
       const votes = asked.choices.map((_, at) => 2 ** at);
       const poll = { ...asked, rounds: [{ id: '1-2', opened: '', counts: [99, ...votes] }] };
       const polls = new Polls({ polls: [poll], stage: 'done' }, () => {});
@@ -183,33 +193,7 @@ describe('what release 0.11.0 stored', () => {
       const found = [unsure, sum(shown), shown[question.correct], polls.about(question)?.correct];
       return `${found}` !== `${[99, sum(votes), votes[correct], correct]}`;
     };
-    // This step asks another question now.
-    expect(STORED.filter(isLost).map(nameOf)).toEqual(['Read repair and Merkle trees, step 9']);
-  });
-
-  test('a progress file is imported whole, with its marks and its place', () => {
-    const items = new Map<string, string>();
-    vi.stubGlobal('localStorage', {
-      getItem: (key: string) => items.get(key) ?? null,
-      setItem: items.set.bind(items),
-      removeItem: items.delete.bind(items),
-    });
-    // The page of that release saved it. Never regenerate it.
-    const file = read('tests/fixtures/released/browser/progress-0826de5.json');
-    storeProgress(mergeProgress(loadProgress(), readProgress(Buffer.from(file))));
-    const imported = loadProgress();
-    expect(JSON.parse(file)).toEqual({ ...imported, format: expect.any(String), version: 1 });
-
-    const marks = LESSONS.flatMap((lesson) =>
-      questionsOf(lesson, imported.answers ?? {})
-        .filter(({ result }) => result !== 'unanswered')
-        .map(({ step, result }) => `${lesson.number}.${step} ${result}`),
-    );
-    expect(marks.join(', ')).toBe(
-      '1.12 correct, 2.2 missed, 2.8 correct, 2.9 correct, 3.1 correct, 3.7 missed, 8.9 missed',
-    );
-    const next = lessonToContinue(LESSONS, imported.lessons);
-    expect([next?.number, next && progressOf(next, imported.lessons).step]).toEqual([3, 2]);
+    expect(STORED.filter(isLost).map(nameOf)).toEqual(replaced);
   });
 
   test('a learner keeps the mark of every question', () => {
@@ -222,4 +206,41 @@ describe('what release 0.11.0 stored', () => {
       );
     }
   });
+});
+
+test('a progress file of release 0.11.0 is imported whole, with its marks and its place', () => {
+  const items = new Map<string, string>();
+  vi.stubGlobal('localStorage', {
+    getItem: (key: string) => items.get(key) ?? null,
+    setItem: items.set.bind(items),
+    removeItem: items.delete.bind(items),
+  });
+  // The page of that release saved it. Never regenerate it.
+  const file = read('tests/fixtures/released/browser/progress-0826de5.json');
+  storeProgress(mergeProgress(loadProgress(), readProgress(Buffer.from(file))));
+  const imported = loadProgress();
+  expect(JSON.parse(file)).toEqual({ ...imported, format: expect.any(String), version: 1 });
+
+  const marks = LESSONS.flatMap((lesson) =>
+    questionsOf(lesson, imported.answers ?? {})
+      .filter(({ result }) => result !== 'unanswered')
+      .map(({ step, result }) => `${lesson.number}.${step} ${result}`),
+  );
+  expect(marks.join(', ')).toBe(
+    '1.12 correct, 2.2 missed, 2.8 correct, 2.9 correct, 3.1 correct, 3.7 missed, 8.9 missed',
+  );
+  const next = lessonToContinue(LESSONS, imported.lessons);
+  expect([next?.number, next && progressOf(next, imported.lessons).step]).toEqual([3, 2]);
+});
+
+test('every step and screen that a link or a bookmark of release 0.13.0 can name still exists', () => {
+  for (const { title, scenario } of LESSONS) {
+    const stored = STEPS_OF_0_13.filter(({ lesson }) => lesson === title);
+    expect(scenario.guide, title).toHaveLength(stored.length);
+    for (const { step, screens } of stored) {
+      expect(screensOf(scenario.guide[step - 1]), `${title} ${step}`).toEqual(
+        expect.arrayContaining(screens),
+      );
+    }
+  }
 });

@@ -34,13 +34,13 @@ async function present(name: string) {
   return tab;
 }
 
-test('it leads from the outline to the summary, and Page Up passes the same screens back', async () => {
+test('it leads from the outline to real nodes, and Page Up passes the same screens back', async () => {
   const tab = await present('Present a lecture');
   const { app } = await tab.reload();
   // This is the sample of the stored format.
   expect(app.ui.teaching).toEqual({ isShortLecture: true, slide: { name: 'outline', step: 0 } });
   const screens = [screenOf(app)];
-  while (screens.at(-1) !== 'summary' && screens.length < 200) {
+  while (screens.at(-1) !== 'closing' && screens.length < 200) {
     await clickOn(app);
     screens.push(screenOf(app));
   }
@@ -51,6 +51,7 @@ test('it leads from the outline to the summary, and Page Up passes the same scre
     'outline',
     ...steps,
     'summary',
+    'closing',
   ]);
   expect(screens.join()).toContain('1.3 -2,1.3 -1,1.3 asked,1.3 over,1.3 +1,1.4 over');
   await clickOn(app);
@@ -63,7 +64,7 @@ test('it leads from the outline to the summary, and Page Up passes the same scre
 
 test.each([
   ['Page Down', clickOn, 4, 2, '4.2 +1'],
-  ['Page Up', clickBack, 8, 6, '8.5 -2'],
+  ['Page Up', clickBack, 8, 5, '8.3 -1'],
 ])('quick presses of %s show no step that it leaves out', async (_, press, lesson, step, edge) => {
   const { app, go } = await openTab();
   await go({ ...toLesson(lesson), step: step - 1, isPresented: true, isShortLecture: true });
@@ -76,7 +77,7 @@ test.each([
 test.each([
   [1, 11, '2.1 -1'],
   [2, 8, '3.1 -1'],
-  [6, 11, '8.5 -2'],
+  [6, 11, '8.3 -1'],
 ])('one that was stored at the exam question %i.%i goes on to %s', async (lesson, step, next) => {
   const tab = await openTab();
   await tab.go({ ...toLesson(lesson), step: step - 1, isPresented: true, isShortLecture: true });
@@ -94,7 +95,7 @@ const RELEASED = new URL(
 test.each([
   ['recap', '2.7 over', '3.1 -1'],
   ['question', '5.3 asked', '5.3 over'],
-  ['summary', 'summary', 'summary'],
+  ['summary', 'summary', 'closing'],
 ])('one that 0826de50 stored at a %s opens at %s, and goes on to %s', async (name, same, next) => {
   const { address, places } = JSON.parse(String(gunzipSync(readFileSync(RELEASED))))[name];
   const tab = await openTab(new Map([['dynamo-playground.places', JSON.stringify(places)]]));

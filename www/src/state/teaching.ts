@@ -50,7 +50,7 @@ export interface AskedQuestion {
 
 /** A slide of the lecture, which replaces the text of one step. */
 export interface LectureSlide {
-  name: 'outline' | 'summary';
+  name: 'outline' | 'summary' | 'closing';
   step: number;
 }
 

@@ -5,7 +5,9 @@ import { whatIfTitle } from '../../account/title';
 import { detourText } from '../../account/what-if';
 import type { App } from '../../state/app';
 import { plain, type Step, verdictOf } from '../../state/content/format';
+import { CLOSING } from '../../state/content/lecture';
 import { splitTitle } from '../../state/content/scenarios';
+import { slideOfLecture } from '../../state/lecture-place';
 import { plainText } from '../../state/node-marks';
 
 type Deps = Pick<App, 'run' | 'ui' | 'guide'>;
@@ -69,6 +71,13 @@ function stepOf({ run, ui, guide }: Deps): Slide['step'] {
     const paragraphs = [plainText(detourText(run, detour))];
     return { heading: plainText(whatIfTitle(run, detour.moves)), paragraphs, hasPicture: true };
   }
+  if (slideOfLecture({ ui, guide }) === 'closing') {
+    return {
+      heading: CLOSING.title,
+      paragraphs: [CLOSING.say, CLOSING.question],
+      hasPicture: false,
+    };
+  }
   const { say, look, table } = shown;
   const { ask, recap, do: task }: Partial<Step> = screen === 0 ? step : {};
   const result = phase === 'over' && trace?.ending !== 'skipped' && task?.done;
@@ -81,7 +90,7 @@ function stepOf({ run, ui, guide }: Deps): Slide['step'] {
     question: ask?.question,
     explanation: (ask && plain(verdictOf(step, { ...trace, bet: null }))) || undefined,
     hasPicture: Boolean(look ?? table) || !(step.quiz ?? step.recap),
-    depth: look?.depth ?? undefined,
+    depth: guide.look?.depth ?? undefined,
     table: table ? { ...table, rows: table.rows.map(({ cells }) => ({ cells })) } : undefined,
   };
 }

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { named, TOPICS, UNITS } from '../../state/content/catalogue';
 import { minutesOf, TERM } from '../../state/content/format';
 import { entryOf, termsIn } from '../../state/content/glossary';
-import { LECTURE_PARTS, screensIn } from '../../state/content/lecture';
+import { CLOSING, LECTURE_PARTS, screensIn } from '../../state/content/lecture';
 import { LESSONS, type Lesson, lectureAfter } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
 import { screenOf } from '../../state/content/screens';
@@ -67,11 +67,15 @@ test('the whole core has lessons 1 to 7, within 90 minutes', () => {
 
 /** The steps of each part, with only the screens and texts that it shows. */
 const PARTS = LECTURE_PARTS.map((part) =>
-  LESSONS[part.lesson - 1].scenario.guide.flatMap((step, at) => {
+  LESSONS[part.lesson - 1].scenario.guide.flatMap((step, at, all) => {
+    // A step continues the run of the one before it, even if the lecture skips that.
+    const from_ms = step.from_ms ?? (step.with ? 0 : all[at - 1]?.at_ms);
     const screens = screensIn(part, step, at);
     const shown = (sign: number) =>
       screens.filter((one) => sign * one > 0).map((one) => ({ say: screenOf(step, one).say }));
-    return screens.includes(0) ? { ...step, prompt: '', before: shown(-1), after: shown(1) } : [];
+    return screens.includes(0)
+      ? { ...step, from_ms, prompt: '', before: shown(-1), after: shown(1) }
+      : [];
   }),
 );
 
@@ -86,8 +90,8 @@ test('the lecture has Table 1, and no task, recap or exam question', () => {
   expect(PARTS.map(({ length }) => length)).toEqual(LECTURE_PARTS.map(({ steps }) => steps.length));
 });
 
-test('the minutes of the lecture’s parts add up to 45, and each part fits its own', () => {
-  expect(LECTURE_PARTS.reduce((sum, { minutes }) => sum + minutes, 0)).toBe(45);
+test('the minutes of the lecture’s parts and closing add up to 45, and each part fits its own', () => {
+  expect(LECTURE_PARTS.reduce((sum, { minutes }) => sum + minutes, CLOSING.minutes)).toBe(45);
   const spare = LECTURE_PARTS.map(({ minutes }, i) => minutes - minutesOf(PARTS[i]));
   expect(Math.min(...spare), `${spare}`).toBeGreaterThanOrEqual(0);
 });

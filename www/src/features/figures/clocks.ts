@@ -39,11 +39,11 @@ const FIGURE_3: readonly Move[] = [
 const MOVES_MAX = ITEMS.length * (1 + CLIENTS.length);
 
 /** The measures of the drawing. Its scale stays the same until it outgrows Figure 3. */
-const COLUMN = 112;
-const CARD = 88;
+const COLUMN = 120;
+const CARD = 100;
 const HEAD = 26;
 const LINE = 16;
-const ENTRY = 22;
+const ENTRY = { width: 32, height: 20 };
 const ROOM = { columns: 4, height: 236 };
 
 const writesIn = (moves: readonly Move[]): number => moves.filter(({ via }) => via).length;
@@ -51,20 +51,29 @@ const linesOf = ({ cart }: MadeVersion): string[] =>
   upTo(Math.ceil(cart.length / 2)).map((i) => cart.slice(2 * i, 2 * i + 2).join(', '));
 const clockTop = (version: MadeVersion): number => HEAD + LINE * linesOf(version).length + 2;
 const widthOf = (columns: number): number => (columns - 1) * COLUMN + CARD;
-const heightOf = (version: MadeVersion): number =>
-  clockTop(version) + ENTRY * Object.keys(version.clock).length + 4;
+const heightOf = (version: MadeVersion): number => clockTop(version) + ENTRY.height + 6;
 
-/** The counter that a version's coordinator has raised is filled with that node's colour. */
-function card(version: MadeVersion, { column, y }: Position, isKept: boolean): SVGTemplateResult {
+/**
+ * Each node's counter has the same place on every card, so that clocks can be compared. The one that
+ * the coordinator has raised is filled with that node's colour.
+ */
+function counter(version: MadeVersion, node: string, place: number): SVGTemplateResult {
+  const value = version.clock[node] ?? 0;
+  const look = node === version.via ? 'raised' : value === 0 ? 'missing' : '';
+  const x = CARD / 2 + (place - 1) * ENTRY.width;
+  return svg`<g class="entry ${tintFor(node)} ${look}" transform="translate(${x} ${clockTop(version)})">
+    <rect x=${0.5 - ENTRY.width / 2} width=${ENTRY.width - 1} height=${ENTRY.height} rx="6" />
+    <text translate="no" y="15">${node}:${value}</text></g>`;
+}
+
+function card(
+  version: MadeVersion,
+  { column, y }: Position,
+  { isKept, hasZeros }: { isKept: boolean; hasZeros: boolean },
+): SVGTemplateResult {
   const height = heightOf(version);
-  const entries = Object.entries(version.clock).map(
-    (
-      [node, counter],
-      i,
-    ) => svg`<g class="entry ${tintFor(node)} ${node === version.via ? 'raised' : ''}"
-      transform="translate(0 ${clockTop(version) + ENTRY * i})">
-      <rect x="18" width=${CARD - 36} height=${ENTRY - 3} rx="9" />
-      <text translate="no" x=${CARD / 2} y="15">${node}:${counter}</text></g>`,
+  const entries = COORDINATORS.map((node, place) =>
+    hasZeros || version.clock[node] ? counter(version, node, place) : nothing,
   );
   return svg`<g class="made ${isKept ? 'kept' : ''}"
     transform="translate(${column * COLUMN} ${y - height / 2})">
@@ -88,7 +97,15 @@ function arrow(edge: readonly Position[], isUnseen: boolean): SVGTemplateResult 
     <path class="tip" d="M${column * COLUMN - 1} ${y}l-9 -5v10z" /></g>`;
 }
 
-function picture({ result: { versions, latest } }: Shown): TemplateResult {
+const clientsOf = (stage: number): readonly Client[] => (stage > 0 ? CLIENTS : CLIENTS.slice(0, 1));
+
+const contextOf = (client: Client, { contexts }: Clocks): TemplateResult =>
+  html`<span><b>${client}</b>’s context: <span>${bracketed(contexts[client].clock)}</span></span>`;
+
+function picture({ stage, result }: Shown): TemplateResult {
+  const { versions, latest } = result;
+  // The first stage compares no clocks.
+  const hasZeros = stage > 0;
   const layout = arrange(versions.map((one) => ({ ...one, height: heightOf(one) })));
   const used = widthOf(layout.columns);
   const width = Math.max(widthOf(ROOM.columns), used);
@@ -104,9 +121,14 @@ function picture({ result: { versions, latest } }: Shown): TemplateResult {
       viewBox="${(used - width) / 2 - 4} ${(layout.height - height) / 2} ${width + 8} ${height}">
     ${layout.edges.map((edge, i) => arrow(edge, isUnseen[i] ?? false))}
     ${versions.map((one, i) =>
-      card(one, layout.cards[i] ?? { column: 0, y: 0 }, latest.includes(one.name)),
+      card(one, layout.cards[i] ?? { column: 0, y: 0 }, {
+        isKept: latest.includes(one.name),
+        hasZeros,
+      }),
     )}</svg></div>
+    <p class="contexts">${clientsOf(stage).map((client) => contextOf(client, result))}</p>
     <p class="figure-legend">Shaded: the coordinator’s counter.
+      ${hasZeros ? '0: not in the clock.' : nothing}
       ${versions.length > 1 ? 'Dashed: superseded.' : nothing}</p>`;
 }
 
@@ -161,14 +183,14 @@ function clientRow({ stage, setup: { moves }, result, change }: Shown, client: C
       label: `${client} writes through ${via}`,
     });
   return html`<div role="group" aria-label=${client}>
-    <span><b>${client}</b>’s context: <span>${bracketed(result.contexts[client].clock)}</span></span>
+    ${contextOf(client, result)}
     ${stage > 0 ? read : nothing}
     <span>${item ? offer : 'Cart is full'}</span>${COORDINATORS.map(write)}</div>`;
 }
 
 function controls(scene: Shown): TemplateResult {
   const { moves } = scene.setup;
-  const clients = CLIENTS.slice(0, scene.stage > 0 ? undefined : 1);
+  const clients = clientsOf(scene.stage);
   const undo = () => scene.change({ moves: moves.slice(0, -1) });
   return html`<div class="cart-clients">${clients.map((client) => clientRow(scene, client))}</div>
     ${action('Undo', undo, { isDisabled: moves.length === 1 })}`;

@@ -85,8 +85,15 @@ test.each<[string, number, object]>([
 
 test.each([null, 'x', { stage: 9, setup: {} }])('the state %j gives a notice', async (state) => {
   const { ui, text } = await open('overlap', state);
-  expect(await text()).toContain('Goal: miss the write, then');
+  expect(await text()).toContain('Goal: rule out a stale read');
   expect(ui.notice).toContain('invalid');
+});
+
+test('a link of release 0.13.0 to the quorums opens with its picks', async () => {
+  const setup = { n: 3, writers: ['A'], readers: ['A'], hasFailure: false, tried: ['A C'] };
+  const { ui, text } = await open('overlap', { stage: 0, setup: { ...setup, hasMissed: true } });
+  expect(await text()).toContain('Ann sees milk, eggs');
+  expect(ui.asked.overlap).toEqual({ stage: 0, setup });
 });
 
 test('a received state waits for its step, and a deleted one starts afresh', async () => {

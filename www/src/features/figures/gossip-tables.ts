@@ -7,10 +7,10 @@ import { listed, tag } from './parts';
 
 type Table = Exchange['tables'][number];
 
-/** A row's version counts its node's joins and leaves. */
-const VERSIONS = { member: 1, joined: 1, left: 2 };
+/** A row's revision counts its node's joins and leaves. */
+const REVISIONS = { member: 1, joined: 1, left: 2 };
 
-function entryOf(members: readonly string[], node: string): keyof typeof VERSIONS | 'unknown' {
+function entryOf(members: readonly string[], node: string): keyof typeof REVISIONS | 'unknown' {
   if (members.includes(node)) return node === JOINER ? 'joined' : 'member';
   return node === LEAVER ? 'left' : 'unknown';
 }
@@ -31,7 +31,7 @@ function table(one: Table, pair = ''): TemplateResult {
   const row = (node: string) => {
     const [entry, isLearned] = [entryOf(one.after, node), learnedBy(one).includes(node)];
     return html`<li class="is-${entry} ${isLearned ? 'learned' : ''}">${tag(node)}<span>${entry}
-      ${entry === 'unknown' ? nothing : html`<small>v${VERSIONS[entry]}</small>`}</span></li>`;
+      ${entry === 'unknown' ? nothing : html`<small>rev.&nbsp;${REVISIONS[entry]}</small>`}</span></li>`;
   };
   return html`<div class=${pair.includes(one.node) ? 'met' : ''}><h2>${one.node}’s table</h2>
     <ul>${NODES.map(row)}</ul></div>`;
@@ -65,6 +65,6 @@ export function tablesCaption({ tables, pair }: Exchange, isPresented = false): 
     const news = newsFor(one);
     return news.length > 0 ? `${one.node} learns that ${listed(news)}.` : [];
   });
-  return html`${listed([...pair])} swap tables, and both keep the higher version (v) of each row.
+  return html`${listed([...pair])} swap tables, and both keep the higher revision of each row.
     <b>${sentences.join(' ') || 'They already agree, so nothing changes.'}</b>`;
 }

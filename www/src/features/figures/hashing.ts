@@ -109,8 +109,11 @@ const spreadOf = (shares: readonly number[]): string =>
 const TOKENS: Part = {
   panel: ({ shares }) => html`<div class="shares"><h2>Share of the ring</h2>
     <ul .style=${`--fair:${100 / NODES / BAR_MAX}%`}>${shares.map(
-      (share, node) => html`<li>${tag(nameOf(node))}<span><i class=${tintOf(node)}
-        .style=${`width:${Math.min(1, share / BAR_MAX) * 100}%`}></i></span>${percent(share)}</li>`,
+      (
+        share,
+        node,
+      ) => html`<li>${tag(nameOf(node))}<b>${percent(share)}</b> <span><i class=${tintOf(node)}
+        .style=${`width:${Math.min(1, share / BAR_MAX) * 100}%`}></i></span></li>`,
     )}</ul><small>Dashed: an equal share</small></div>`,
   caption({ shares, ranges }) {
     return html`<b>The largest share is ${spreadOf(shares)} times the smallest.</b>
@@ -155,7 +158,7 @@ export const FIGURE: Figure<HashingSetup, Hashing> = {
       varies: ['key'],
       goal: 'find a key that A does not own.',
       isReached: ({ typed }) => typed !== null && typed.node > 0,
-      examples: [{ key: 'cart:anna' }, { key: 'cart:bob' }],
+      examples: [{ key: 'cart:joe' }, { key: 'cart:ben' }],
     },
     {
       name: 'Add a node',

@@ -39,7 +39,7 @@ test.each([
     let missedDespiteRule = 0;
     for (const writers of subsetsOf(targets)) {
       for (const readers of subsetsOf(replicas)) {
-        const setup = { n, writers, readers, hasMissed: true };
+        const setup = { n, writers, readers };
         const { result, caption, isReached } = await show(OVERLAP, Number(isSloppy), setup);
         const isStale = !writers.some((node) => readers.includes(node));
         expect(result).toMatchObject({ writers, readers, isStale, value: isStale ? OLD : NEW });

@@ -1,13 +1,14 @@
-/** The outline and the summary of the lecture. */
+/** The outline, the summary and the closing of the lecture. */
 
-import { html, type TemplateResult } from 'lit';
+import { html, nothing, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
-import { LECTURE_PARTS, type LecturePart } from '../../state/content/lecture';
+import { CLOSING, LECTURE_PARTS, type LecturePart } from '../../state/content/lecture';
 import { lessonOf } from '../../state/content/lessons';
 import { openPart, resumeLecture } from '../../state/lecture';
 import { lectureBookmark, nameOf } from '../../state/lecture-bookmark';
 import { toLesson } from '../../state/place';
 import type { LectureSlide } from '../../state/teaching';
+import { windowAddress } from '../../ui/header';
 
 type Deps = Pick<App, 'ui' | 'guide'>;
 
@@ -28,12 +29,26 @@ function outline(app: Deps): TemplateResult {
     html`<div class="offers"><button class="go" @click=${() => ui.guard(resumeLecture(app, bookmark))}
       >Resume at ${nameOf(bookmark)}</button></div>`;
   return html`<h2 class="question" data-announce>How Amazon’s Dynamo keeps a cart writeable</h2>
-    <p class="told">Its machines are called nodes.</p>
+    <p class="told">Dynamo stores data on many machines, called nodes.</p>
     <ol class="lecture-slide" data-announce>${LECTURE_PARTS.map(entry)}</ol>${resume}`;
+}
+
+/** The whiteboard gets a tab of its own, so that the lecture and its class stay open. */
+function closing({ ui }: Deps): TemplateResult {
+  const open = ({ currentTarget }: Event) => {
+    const { host } = (currentTarget as Node).getRootNode() as ShadowRoot;
+    window.open(windowAddress('live', host as HTMLElement), '_blank', 'noopener');
+  };
+  const button = html`<button class="go" @click=${open}>Try it on real nodes, in a new tab</button>`;
+  return html`<h2 class="title">${CLOSING.title}</h2>
+    <p class="told" data-announce>${CLOSING.say}</p>
+    <h2 class="question" data-announce>${CLOSING.question}</h2>
+    <div class="offers">${ui.isWhole ? button : nothing}</div>`;
 }
 
 export function lectureSlide(app: Deps, name: LectureSlide['name']): TemplateResult {
   if (name === 'outline') return outline(app);
+  if (name === 'closing') return closing(app);
   return html`<h2 class="question" data-announce>Summary</h2>
     <ol class="lecture-slide" data-announce>${LECTURE_PARTS.map(({ answer }) => html`<li>${answer}</li>`)}</ol>
     <p class="told">Homework: the exam questions at the end of each lesson.</p>

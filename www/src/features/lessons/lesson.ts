@@ -55,7 +55,7 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
   const isWall = guide.isPresented;
   const slide = detour ? undefined : slideOfLecture(app);
   const hasNoPicture = Boolean(step.quiz ?? step.recap) && !shown.look && !shown.table;
-  const isTextOnly = slide === 'summary' || (!detour && hasNoPicture);
+  const isTextOnly = (slide && slide !== 'outline') || (!detour && hasNoPicture);
   // A guide without a recap ends with its scenario's note.
   const hasNote = guide.isLast && guide.isStepOver && !steps.some((one) => one.recap);
   const topic = at > 0 && scenario.title ? ` · ${splitTitle(scenario.title)[0]}` : '';

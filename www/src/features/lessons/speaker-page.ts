@@ -5,7 +5,7 @@ import { whatIfTitle } from '../../account/title';
 import { detourText } from '../../account/what-if';
 import type { App } from '../../state/app';
 import { plain, type Step, verdictOf } from '../../state/content/format';
-import { LECTURE_PARTS, numberOf, partAfter } from '../../state/content/lecture';
+import { CLOSING, LECTURE_PARTS, numberOf, partAfter } from '../../state/content/lecture';
 import { lectureAfter, lessonOf } from '../../state/content/lessons';
 import { screenOf } from '../../state/content/screens';
 import { actionFor } from '../../state/keys';
@@ -104,6 +104,7 @@ function speakerPage(app: Deps, passed: number): TemplateResult {
 
 /** The minutes of the lecture's part, or else of the whole lesson. */
 function plan(app: Deps): string {
+  if (slideOfLecture(app) === 'closing') return `real nodes: ${CLOSING.minutes} min`;
   const part = currentPart(app);
   const lesson = lessonOf(app.guide.lesson);
   if (!part) return lesson ? `this lesson: about ${lesson.minutes} min` : '';
@@ -113,6 +114,9 @@ function plan(app: Deps): string {
 
 function onScreen(app: Deps, step: Step): TemplateResult {
   const [{ detour }, slide] = [app.guide, slideOfLecture(app)];
+  if (slide === 'closing' && !detour) {
+    return html`<h2>${CLOSING.question}</h2><p class="answer"><b>The answer.</b> ${CLOSING.answer}</p>`;
+  }
   if (slide && !detour) return html`<p class="now">The lecture’s ${slide}.</p>`;
   if (detour)
     return html`<h2>${plainText(whatIfTitle(app.run, detour.moves))}</h2><p class="now">${plainText(detourText(app.run, detour))}</p>`;
@@ -177,6 +181,7 @@ function next(app: Deps): TemplateResult {
   const [slide, isShort] = [slideOfLecture(app), isInShortLecture(app)];
   const bookmark = slide === 'outline' && lectureBookmark(app.ui);
   if (bookmark) return html`<p>Resume at ${nameOf(bookmark)}.</p>`;
+  if (slide === 'summary') return html`<p>${CLOSING.title}.</p><p><b>${CLOSING.question}</b></p>`;
   const stop = slide === 'outline' ? app.guide : adjacentStop(app, 1);
   const step = stop && steps[stop.at];
   if (!step) {

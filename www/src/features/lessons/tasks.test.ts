@@ -61,7 +61,11 @@ const TASKS: Record<number, [clicks: string, solution: string, isRight: Judge]> 
     (it) => it.down.length === 2 && lastFailed(it),
   ],
   5: ['', 'cut C,D,E;put Ann C;get Bob A', missesWrite],
-  6: ['', 'get Ann;put Ann jam, milk read;get Ann', (it) => reads(it).at(-1) === 'jam, milk'],
+  6: [
+    '',
+    'get Ann;put Ann jam, milk, tea read;get Ann',
+    (it) => reads(it).at(-1) === 'jam, milk, tea',
+  ],
   7: ['', 'put Ann A;put Bob B;get Bob', (it) => reads(it).at(-1) === 'sold to Ann|sold to Bob'],
   8: ['', 'get A cart:52', (it) => oks(it, 'get').some(({ key }) => key === 'cart:52')],
   9: ['AB', 'leave B', (it) => made(it, /leave B/) && !made(it, /leave A/)],

@@ -7,6 +7,7 @@ import type { Question, Snapshot } from '../../engine/protocol';
 import type { Belief } from '../../engine/types';
 import type { App } from '../../state/app';
 import { hasControls, isFirstMinute, isLearn } from '../../state/layout';
+import { lessonLook } from '../../state/lesson-look';
 import { isFirst, toTry } from '../../state/prompt';
 import { figure } from '../../state/text';
 import { GLYPHS } from '../../ui/glyphs';
@@ -145,6 +146,8 @@ export class Stage extends RingFigure implements View {
       acted: run.acted && !this.#isBare && !showsSpread && !isStepOver,
       chosen: ui.selection.message,
       hidden: geometry.plain ? plainlyHidden : [...ui.hidden],
+      // Where such a message goes would answer a step's question.
+      hidesDeparting: lessonLook(this.#app) !== undefined,
       flowsFrom: this.#crowd.from,
       taken: acts ? [...this.taken, acts] : this.taken,
     };

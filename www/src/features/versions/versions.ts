@@ -9,19 +9,23 @@ import type { Snapshot } from '../../engine/protocol';
 import type { Lineage, Version } from '../../engine/types';
 import type { App } from '../../state/app';
 import { CartChoice } from '../../state/cart-choice';
+import { tied } from '../../state/content/format';
 import { isLearn } from '../../state/layout';
+import { lessonLook } from '../../state/lesson-look';
 import { isOfWorkload } from '../../state/request-names';
 import { isShop } from '../../state/shop/scenario';
 import { hasWorkload } from '../../state/shop/traffic';
 import { clockText, count, merged, seconds } from '../../state/text';
 import { actorNote } from '../../ui/actor-note';
 import { clockColumns, content } from '../../ui/cards';
+import { markIcon } from '../../ui/marks';
 import { cartBarStyles, withCartBar } from '../../ui/shop/cart-bar';
 import { Still } from '../../ui/shop/still';
 import { textScale } from '../../ui/text-scale';
 import { tintOf } from '../../ui/tint';
 import { type Arrangement, arrange, CARD_WIDTH, pathOf } from '../../ui/version-graph';
 import type { MakeView, View } from '../../ui/view';
+import { changesOf, resurfacedIn } from './changes';
 import { type Card, withStored } from './stored';
 import styles from './versions.css?inline';
 
@@ -212,10 +216,25 @@ class Versions implements View {
     // The highest counters of a dotted clock would suggest an order that does not exist.
     const isDotted = this.#app.run.versioning === 'dotted';
     return html`<button class="card ${isCovered ? 'covered' : 'newest'}" @click=${show}>
-      <span class="val">${value}</span>
+      ${this.#author(made)} <span class="val">${value}</span> ${this.#resurfaced(made)}
       ${isDotted ? dot && html`<code>dot ${dot}</code>` : this.#clock(made, beside, isLow)}
       <span class="cf">${this.#origin(made, isCovered)}</span>
       <span class="held">${this.#held(made)}</span></button>`;
+  }
+
+  /** In a lesson, a card names the client that wrote it, and what that changed. */
+  #author(made: Card): TemplateResult | typeof nothing {
+    const client = this.#app.run.snap?.ops.find(({ id }) => id === made.op)?.client;
+    if (!client || !lessonLook(this.#app)) return nothing;
+    const changes = made.covers.length > 1 ? ['merge'] : changesOf(made, this.#made);
+    return html`<span class="author">${client}${changes.length ? ':' : ''} <b>${changes.join(', ')}</b></span>`;
+  }
+
+  #resurfaced(made: Card): TemplateResult | typeof nothing {
+    const items = lessonLook(this.#app)?.depth === 1 ? resurfacedIn(made, this.#made) : [];
+    return items.length
+      ? html`<b class="resurfaced">${markIcon('returned')} ${items.join(', ')}: deleted, but back</b>`
+      : nothing;
   }
 
   #origin({ op, at_ms = 0, via, context = null, outcome }: Card, isCovered: boolean): string {
@@ -246,9 +265,15 @@ class Versions implements View {
     const op = this.#app.run.snap?.ops.find(({ key }) => key === this.#key);
     if (op?.kind !== 'get' || op.outcome !== 'ok') return nothing;
     const values = op.versions.map((one) => html`<b>${content(one)}</b>`);
+    // The highest counters say nothing about a dotted version's context.
+    const hasContext =
+      values.length > 1 && lessonLook(this.#app) && this.#app.run.versioning === 'vector-clock';
+    const context = hasContext
+      ? html`<span>with the ${tied(this.#contextText(op.id))}</span>`
+      : nothing;
     return html`<p class="read-result">${op.client ?? 'A client'} reads
       ${values.length ? count(values.length, 'version') : 'nothing'}
-      ${values.length <= 3 ? values : nothing}</p>`;
+      ${values.length <= 3 ? values : nothing} ${context}</p>`;
   }
 
   /** Columns to compare; where the cards must be low, the same in letters. */

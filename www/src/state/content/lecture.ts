@@ -29,7 +29,7 @@ export const LECTURE_PARTS: readonly LecturePart[] = [
   {
     lesson: 2,
     steps: [1, 2, 3, 4, 5],
-    minutes: 7,
+    minutes: 6,
     question: 'What if a node dies?',
     answer: 'A sloppy quorum skips dead nodes, and uses fallback nodes.',
   },
@@ -50,7 +50,7 @@ export const LECTURE_PARTS: readonly LecturePart[] = [
   {
     lesson: 5,
     steps: [1, 2, 3, 4, 5, 7],
-    minutes: 7,
+    minutes: 6,
     question: 'Does every read see the last write?',
     answer: 'In a partition Dynamo stays available, so a read can be stale.',
   },
@@ -64,7 +64,7 @@ export const LECTURE_PARTS: readonly LecturePart[] = [
   },
   {
     lesson: 8,
-    steps: [5, 6, 7],
+    steps: [3, 5, 6, 7],
     minutes: 5,
     question: 'Who notices an outdated copy?',
     answer: 'Read repair and anti-entropy update stale replicas.',
@@ -77,6 +77,17 @@ export const LECTURE_PARTS: readonly LecturePart[] = [
     answer: 'Gossip spreads the membership, with nobody in charge.',
   },
 ];
+
+/** The lecture's last screen, after the summary. The class answers by a show of hands. */
+export const CLOSING = {
+  minutes: 2,
+  title: 'Now on real nodes',
+  say: 'So far, every node was simulated. The real whiteboard runs six nodes in this browser, each with its own clock and storage. Ann’s cart is on A, B and C there too.',
+  question: 'We kill all three replicas. Can Ann still save her cart through D?',
+  /** For the speaker's window. */
+  answer:
+    'Yes: D, E and F are fallback nodes, and they count toward W. Press Add milk, and kill A, B and C. Then let Ann put eggs via D.',
+};
 
 /** Returns the screens of a step that a part shows. `at` counts from 0. */
 export const screensIn = ({ steps, skips }: LecturePart, step: Step, at: number): number[] =>

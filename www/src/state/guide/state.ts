@@ -1,7 +1,14 @@
 /** Where a reader stands in a guide. Only `Transitions` moves it from phase to phase. */
 
 import type { Command } from '../../engine/actions';
-import { isList, isTimed, type Screen, type ScriptEntry, type Step } from '../content/format';
+import {
+  isList,
+  isTimed,
+  type Look,
+  type Screen,
+  type ScriptEntry,
+  type Step,
+} from '../content/format';
 import type { ScenarioJson } from '../content/scenarios';
 import { screenOf } from '../content/screens';
 import { lessonIdOf, OWN, type Subject } from '../content/subject';
@@ -97,6 +104,12 @@ export class GuideState {
   /** The text and the picture of the present screen. */
   get shown(): Screen | undefined {
     return this.step && screenOf(this.step, this.screen);
+  }
+
+  /** What the picture shows now. An open question may have a look of its own. */
+  get look(): Look | undefined {
+    const isAsked = this.phase === 'asked' && this.screen === 0;
+    return (isAsked && this.step?.ask?.look) || this.shown?.look;
   }
 
   /** Whether the step's question, task or run is still to come. */

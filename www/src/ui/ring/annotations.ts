@@ -4,6 +4,7 @@ import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { KeyView, OpView } from '../../engine/types';
 import type { App } from '../../state/app';
 import { isFirstMinute } from '../../state/layout';
+import { lessonLook } from '../../state/lesson-look';
 import type { RunView } from '../../state/run-store';
 import { isShop } from '../../state/shop/scenario';
 import type { Spotlight } from '../../state/ui-state';
@@ -86,7 +87,7 @@ export function annotations(
   taken: Box[],
   labelling: Labelling,
 ) {
-  const focus = focusOf(app.run, view?.key ?? '', g.plain);
+  const focus = focusOf(app.run, view?.key ?? '', g.plain, lessonLook(app)?.op);
   const transfers = g.isSmall ? transfersIn(app, focus) : null;
   const size = centreSize(g);
   // The centre is always reserved, so that labels do not move when it fills.
@@ -282,7 +283,9 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
 
   const hasClocks = !g.phone && !isShop(run) && (view?.alive.length ?? 0) > 1;
   const hasPlaces = !g.phone || new Set(live?.places).size > 1;
+  const look = lessonLook(app);
   const detail = {
+    look,
     hasClocks,
     isNumbered: g.onCircle && !isShop(run),
     hasPlaces,
@@ -291,7 +294,8 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
   const cards = view
     ? replicaLabels(run, view, { ...detail, asked: app.ui?.spotlight?.asked })
     : loadLabels(run, focus.transfers?.before);
-  const carded = cards.filter(({ node }) => isShown(g, node));
+  // A question about a key's replicas shows only the key's position.
+  const carded = cards.filter(({ node }) => isShown(g, node) && !(view && look?.depth === 0));
   const words = carded.flatMap(({ lines }) =>
     lines.flatMap(({ text }) => text.match(/[a-z]{2,}/g) ?? []),
   );

@@ -20,11 +20,15 @@ export interface Focus {
 /** A finished activity stays on the ring for this much virtual time. */
 const LINGER_MS = 8000;
 
-/** `key` is the selected key, or empty. `isPlain`: the ring has Learn's style. */
-export function focusOf(run: RunView, key: string, isPlain = false): Focus {
+/**
+ * `key` is the selected key, or empty. `isPlain`: the ring has Learn's style. `chosen` is a request
+ * that stands in place of the key's latest one.
+ */
+export function focusOf(run: RunView, key: string, isPlain = false, chosen = ''): Focus {
   const { snap } = run;
   if (!snap) return {};
-  const op = key ? snap.ops.find((one) => one.key === key) : run.pending();
+  const ofKey = snap.ops.filter((one) => one.key === key);
+  const op = key ? (ofKey.find(({ id }) => id === chosen) ?? ofKey[0]) : run.pending();
   if (op?.outcome === 'pending') return { op };
   const { now } = snap;
   // The course teaches that only requests cause suspicion, so it does not show gossip's detector.

@@ -1,9 +1,11 @@
 /** Puts the ring's cards into words: each replica's value, each client's view, and the load. */
 
 import type { KeyView, OpView, Version } from '../../engine/types';
+import type { Look } from '../../state/content/format';
 import type { RunView } from '../../state/run-store';
 import { isShop, isShopCart } from '../../state/shop/scenario';
 import { cartText, clockText, count, duration, valueText } from '../../state/text';
+import { hasMade } from '../../state/versions';
 import { tintOf } from '../tint';
 import type { Label, Line } from './label';
 import {
@@ -75,14 +77,18 @@ function remark(text: string): Line[] {
   return text ? [{ kind: 'remark', text, short }] : [];
 }
 
-/** Under local failure detection, each node's suspicions follow from its own requests. */
-function suspicionOf(run: RunView, node: number): string {
+/**
+ * Under local failure detection, each node's suspicions follow from its own requests. Otherwise only
+ * the node that a lesson points at shows them.
+ */
+function suspicionOf(run: RunView, node: number, look?: Look): string {
   const [nodes, name] = [run.snap?.state.nodes ?? {}, run.nodeName(node)];
   const { suspects, state } = nodes[name] ?? {};
-  if (!hasLocalDetection(run) || state !== 'up') return '';
+  const isLocal = hasLocalDetection(run);
+  if (!(isLocal || look?.node === name) || state !== 'up') return '';
   if (suspects?.length) return `? suspects ${suspects.join(', ')}`;
   const [suspected] = Object.values(nodes).flatMap((other) => other.suspects ?? []);
-  return suspected && suspected !== name ? `believes ${suspected} is up` : '';
+  return isLocal && suspected && suspected !== name ? `believes ${suspected} is up` : '';
 }
 
 export const hasLocalDetection = (run: RunView): boolean =>
@@ -98,6 +104,8 @@ export interface ReplicaDetail {
   isNamed?: boolean;
   /** Further nodes that get a card. */
   asked?: readonly number[];
+  /** Given on a lesson's screen. */
+  look?: Look;
 }
 
 function roleText({ role }: CopyStatement, isNumbered: boolean): string {
@@ -126,6 +134,15 @@ function markOf({ state, isResurrected }: CopyStatement): Label['mark'] {
   return state === 'stale' ? state : undefined;
 }
 
+/** Whether a copy has the last saved write, and lacks only one that a strict quorum has failed. */
+function isLastSaved(run: RunView, key: string, { state, versions }: CopyStatement): boolean {
+  const writes = run.snap?.ops.filter((op) => op.key === key && op.kind !== 'get') ?? [];
+  const saved = writes.find(({ outcome }) => outcome !== 'timeout');
+  const isStrict = run.snap?.ring.quorum === 'strict';
+  if (!isStrict || state !== 'stale' || saved?.outcome !== 'ok') return false;
+  return versions.some((version) => hasMade(saved, version));
+}
+
 /** One label for each node that stores the key, or should. */
 export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail): NodeLabel[] {
   const live = run.snap?.live;
@@ -135,12 +152,16 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
     return hasDots ? (dot ? `dot ${dot}` : undefined) : `[${clockText(version.clock)}]`;
   };
   return copyStatements(run, view, detail.asked).map((copy) => {
-    const { node, state, versions, medium } = copy;
+    const { node, versions, medium } = copy;
+    // A read of such a copy is not stale, so a lesson does not call the copy that.
+    const isSaved = detail.look && isLastSaved(run, view.key, copy);
+    const state = isSaved ? 'current' : copy.state;
     const [role, isHint] = [roleText(copy, detail.isNumbered), copy.role.is === 'hint'];
     // Two carts of one item each would otherwise look like one cart with both.
     const isPair = isShop(run) && !live && state === 'concurrent' && versions.length === 2;
     const notes = [
       isHint && run.snap?.ring.quorum === 'strict' && 'not counted',
+      isSaved && 'last saved',
       copy.isDown && (live ? 'killed' : 'down'),
       (state === 'stale' || (state === 'concurrent' && !isHint)) &&
         (live && state === 'concurrent' && !copy.isDown && versions.length < view.alive.length
@@ -159,7 +180,7 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
     return {
       node,
       of: run.nodeName(node),
-      mark: markOf(copy),
+      mark: markOf({ ...copy, state }),
       look: `stored is-${state} ${tintOf(node, tintsOf(run.snap))} ${isHint ? 'is-hint' : ''}
         ${medium === 'memory' ? 'is-buffered' : ''} ${copy.isResurrected ? 'is-back' : ''}`,
       lines: [
@@ -176,7 +197,7 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
         ...remark(copy.isRestored ? 'was restored from a backup' : ''),
         ...remark(copy.isResurrected ? 'deleted, but back' : ''),
         ...remark(lossText(copy)),
-        ...remark(suspicionOf(run, node)),
+        ...remark(suspicionOf(run, node, detail.look)),
       ],
     };
   });

@@ -1,0 +1,35 @@
+/** Says what a version of a cart has changed, for a lesson's cards. */
+
+import { valueText } from '../../state/text';
+import type { Card } from './stored';
+
+const itemsOf = ({ version: [{ value }] }: Card): string[] => valueText(value).split(', ');
+
+const parentsOf = (card: Card, all: readonly Card[]): Card[] =>
+  card.covers.flatMap((index) => all[index] ?? []);
+
+const without = (items: readonly string[], others: readonly string[]): string[] =>
+  items.filter((item) => !others.includes(item));
+
+/** Returns such as `+ tea` and `− eggs`; nothing for a merge, or if no item of its parent is left. */
+export function changesOf(card: Card, all: readonly Card[]): string[] {
+  const [parent, other] = parentsOf(card, all);
+  if (!parent || other) return [];
+  const before = itemsOf(parent);
+  const after = itemsOf(card);
+  const removed = without(before, after);
+  if (removed.length === before.length) return [];
+  return [
+    ...without(after, before).map((item) => `+\u00a0${item}`),
+    ...removed.map((item) => `−\u00a0${item}`),
+  ];
+}
+
+/** Returns the items of a merge that one of the merged siblings had removed. */
+export function resurfacedIn(card: Card, all: readonly Card[]): string[] {
+  const siblings = parentsOf(card, all);
+  const removed = siblings.flatMap((sibling) =>
+    without(parentsOf(sibling, all).flatMap(itemsOf), itemsOf(sibling)),
+  );
+  return siblings.length > 1 ? itemsOf(card).filter((item) => removed.includes(item)) : [];
+}
