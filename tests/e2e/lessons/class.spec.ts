@@ -301,6 +301,7 @@ test('a phone follows a figure, and tries it', phones, async ({ page, browser })
   await expect(finding(page)).toHaveText(own);
   await expect(async () => {
     if (await page.getByText('Step 1 of').count()) await page.keyboard.press('PageDown');
+    expect(await page.getByText('Step 2 of').count()).toBeGreaterThan(0);
     expect(await phone.locator('.app').getByText('The presenter has moved on.').count()).toBe(1);
   }).toPass(soon);
   await expect(finding(phone)).toHaveText(own);

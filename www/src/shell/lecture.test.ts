@@ -64,7 +64,7 @@ test('it leads from the outline to real nodes, and Page Up passes the same scree
 
 test.each([
   ['Page Down', clickOn, 4, 2, '4.2 +1'],
-  ['Page Up', clickBack, 8, 5, '8.3 -1'],
+  ['Page Up', clickBack, 8, 6, '8.3 -1'],
 ])('quick presses of %s show no step that it leaves out', async (_, press, lesson, step, edge) => {
   const { app, go } = await openTab();
   await go({ ...toLesson(lesson), step: step - 1, isPresented: true, isShortLecture: true });

@@ -59,7 +59,11 @@ test.each([
 );
 
 test('the overlap figure counts each pair of quorums once', async () => {
-  const { caption } = await show(OVERLAP, 0, { n: 4, tried: ['A A', 'A C', 'B B'] });
+  const { caption } = await show(OVERLAP, 0, {
+    n: 4,
+    readers: ['A'],
+    tried: ['A A', 'A C', 'B B'],
+  });
   expect(caption).toContain('tried 3 of 16 pairs, and 1 missed');
 });
 

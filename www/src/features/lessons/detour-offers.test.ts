@@ -39,7 +39,7 @@ test('after a timeout at any moment of 2.2, one click saves the eggs without a s
     if (app.run.snap.ops[0].outcome !== 'timeout') continue;
     const wasStored = valuesIn(app).includes('milk, eggs');
     await app.press('Read, then retry');
-    const since = app.run.snap.ops.slice(0, -2).reverse();
+    const since = app.run.snap.ops.slice(0, -3).reverse();
     expect(since.map(({ kind }) => kind)).toEqual(wasStored ? ['get'] : ['get', 'put']);
     expect(since[1]?.context).toBe(wasStored ? undefined : since[0].id);
     expect(valuesIn(app, ['up', 'crashed']), `at ${at_ms}`).toEqual(['milk, eggs']);
