@@ -2,7 +2,7 @@
 
 import type { Subject } from './content/subject';
 
-export const SLIDE_NAMES = ['outline', 'summary'] as const;
+export const SLIDE_NAMES = ['outline', 'summary', 'closing'] as const;
 export type SlideName = (typeof SLIDE_NAMES)[number];
 
 export type LayoutName = 'learn' | 'explore';

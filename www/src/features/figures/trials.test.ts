@@ -39,7 +39,7 @@ test.each([
     let missedDespiteRule = 0;
     for (const writers of subsetsOf(targets)) {
       for (const readers of subsetsOf(replicas)) {
-        const setup = { n, writers, readers, hasMissed: true };
+        const setup = { n, writers, readers };
         const { result, caption, isReached } = await show(OVERLAP, Number(isSloppy), setup);
         const isStale = !writers.some((node) => readers.includes(node));
         expect(result).toMatchObject({ writers, readers, isStale, value: isStale ? OLD : NEW });
@@ -59,7 +59,11 @@ test.each([
 );
 
 test('the overlap figure counts each pair of quorums once', async () => {
-  const { caption } = await show(OVERLAP, 0, { n: 4, tried: ['A A', 'A C', 'B B'] });
+  const { caption } = await show(OVERLAP, 0, {
+    n: 4,
+    readers: ['A'],
+    tried: ['A A', 'A C', 'B B'],
+  });
   expect(caption).toContain('tried 3 of 16 pairs, and 1 missed');
 });
 
