@@ -34,7 +34,19 @@ test('a handout has the recap, the table, the terms and the answer to a quiz', (
   }
   expect(body).toContain('<b>vector clock</b>: ');
   expect(body).not.toContain('Neither descends.');
-  expect(answers).toContain('1: “Yes” Neither descends.');
+  expect(answers).toContain('1: “Yes” is right. Neither descends.');
+});
+
+test.each(LESSONS)('in lesson $number, each prediction and task ends its page', ({ scenario }) => {
+  const pages = handout(scenario, '', []).split('Answer before you turn the page.');
+  const works = (scenario.guide ?? []).flatMap(
+    ({ ask, do: task }) => ask?.question ?? task?.task ?? [],
+  );
+  const lastWorkOf = (page: string) => /.*<b>(.*?)<\/b>/s.exec(page)?.[1];
+  const textOf = (html = '') => html.replace(/&#(\d+);/g, (_, code) => String.fromCharCode(code));
+  expect(pages.map((page) => textOf(lastWorkOf(page)))).toEqual(
+    expect.arrayContaining(works.map(plain)),
+  );
 });
 
 test.each(LESSONS)(

@@ -22,7 +22,8 @@ const STYLE = `
   section { display: flow-root; break-inside: avoid; margin-bottom: 2mm; }
   figure { float: right; width: 104mm; margin: 0 0 0 4mm; }
   img { display: block; margin: auto; max-width: 100%; zoom: .68; }
-  .stop { border-top: .3mm dashed; font-style: italic; margin: 2mm 0; break-after: avoid; }
+  .stop { border-top: .3mm dashed; font-style: italic; margin: 2mm 0 0; clear: both; }
+  section:has(.stop) { break-after: page; }
   ul { list-style: "☐  "; margin: 1mm 0; padding-left: 6mm; }
   ul li { margin: 0; }
   li p { margin: 0 0 1.2mm; }
@@ -36,12 +37,16 @@ const STYLE = `
   footer { break-before: page; break-before: right; }
   footer figure { width: 84mm; }`;
 
+const STOP = '<p class="stop">Answer before you turn the page.</p>';
+
 /** Texts are texts, whatever stands in them. */
 const escaped = (text: string): string =>
   plain(text).replace(/[&<>"]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 
 const each = (tag: string, texts: readonly string[]): string =>
   texts.map((text) => `<${tag}>${escaped(text)}</${tag}>`).join('');
+
+const quoted = (choice: string): string => `“${choice.replace(/\.$/, '')}”`;
 
 function tableOf({ columns, rows }: Table): string {
   const body = rows.map(({ cells, lesson }) => {
@@ -74,8 +79,10 @@ function workOf({ ask, do: task, recap }: Step): string {
 }
 
 /** A picture or a table is printed once for the screens that share it, and again for a question. */
-function stepOf(step: Step, at: number, pictures?: StepPictures): string {
+function stepOf(step: Step, at: number, isLast: boolean, pictures?: StepPictures): string {
   const hasWork = Boolean(step.ask ?? step.do);
+  // What follows a prediction or a task shows its result, and the terms can answer the last quiz.
+  const endsPage = hasWork && (!step.quiz || isLast);
   const sections = screensOf(step).map((number) => {
     const screen = screenOf(step, number);
     const own = pictures?.screens[number];
@@ -83,9 +90,8 @@ function stepOf(step: Step, at: number, pictures?: StepPictures): string {
     const isNew = isFirst || own?.join() !== pictures?.screens[number - 1]?.join();
     const hasTable = isFirst || screen.table !== screenOf(step, number - 1).table;
     const figure = isNew ? figureOf(own, `The picture of step ${at + 1}`) : '';
-    const stop = number === 1 && hasWork ? '<p class="stop">Answer before you read on.</p>' : '';
-    const work = number === 0 ? workOf(step) : '';
-    return `${stop}<section>${figure}${textOf(screen, hasTable)}${work}</section>`;
+    const work = number === 0 ? workOf(step) + (endsPage ? STOP : '') : '';
+    return `<section>${figure}${textOf(screen, hasTable)}${work}</section>`;
   });
   return `<li>${sections.join('')}</li>`;
 }
@@ -93,10 +99,10 @@ function stepOf(step: Step, at: number, pictures?: StepPictures): string {
 function answerOf({ ask, quiz, do: task }: Step, at: number, pictures?: StepPictures): string {
   const right = quiz?.choices.find((choice) => choice.right);
   const solution = task && [task.hint, task.done].filter(Boolean).join(' ');
-  const answer = right ? `“${right.text}” ${right.why}` : (ask?.wrong ?? solution);
+  const answer = right ? `${quoted(right.text)} is right. ${right.why}` : (ask?.wrong ?? solution);
   if (!answer) return '';
   const wrong = (quiz ?? ask)?.choices.filter((choice) => choice !== right && choice.why) ?? [];
-  const rebuttals = wrong.map(({ text, why }) => `Not “${text}”: ${why}`);
+  const rebuttals = wrong.map(({ text, why }) => `${quoted(text)} is wrong. ${why}`);
   const figure = figureOf(pictures?.answer, `The end of step ${at + 1}`);
   return `<section>${figure}${each('p', [`${at + 1}: ${answer}`, ...rebuttals])}</section>`;
 }
@@ -110,7 +116,9 @@ export function handout(
   const terms = termsIn(guide).map(
     ({ term, definition }) => `<p><b>${escaped(term)}</b>: ${escaped(definition)}</p>`,
   );
-  const steps = guide.map((step, at) => stepOf(withAsk(step), at, pictures[at]));
+  const steps = guide.map((step, at) =>
+    stepOf(withAsk(step), at, at === guide.length - 1, pictures[at]),
+  );
   const answers = guide.map((step, at) => answerOf(step, at, pictures[at])).join('');
   return `<!doctype html><html lang="en"><meta charset="utf-8"><title>${escaped(title)}</title>
     <style>${STYLE}</style><h1>${escaped(title)}</h1><p>${escaped(note)} Dynamo is the store of the
