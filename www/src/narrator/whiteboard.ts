@@ -226,11 +226,15 @@ class Narrator {
   }
 
   #recovery(from_ms: number, node?: string): BoardStatement {
-    const { run } = this.engine;
-    const { state, faults = [], now } = this.snap;
+    const { run, hosts } = this.engine;
+    const { state, actions, faults = [], now } = this.snap;
     const isBack = (name: string): boolean => (node ? name === node : this.#isUp(name));
     const running = Object.entries(state.nodes).filter(([name]) => this.#isUp(name));
-    const deliveries = this.#eventsSince('hint-delivered', from_ms);
+    // A real node can receive its hints before its first report tells of its restart.
+    const outage = actions.findLast(
+      (one) => hosts && node && one.fault && one.to_ms === from_ms && one.nodes.includes(node),
+    );
+    const deliveries = this.#eventsSince('hint-delivered', outage?.from_ms ?? from_ms);
     return {
       is: 'recovery',
       node,
