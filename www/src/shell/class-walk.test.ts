@@ -226,3 +226,28 @@ test.each(SEEDS)('seed %i: no vote is lost or counted twice, and no place', asyn
     expect(correct, `${question} ${log}`).toBe(revealed.get(question) === answer ? 'yes' : 'no');
   }
 });
+
+test('an open vote waits while the presenter goes back to the previous part', async () => {
+  const room = new Room({ ...TICKET, ended() {} });
+  const present = stubBrowser(room);
+  const { app } = await openTab();
+  await resumeLecture(
+    app,
+    QUESTIONS.find(({ lesson }) => lesson > 1),
+  );
+  await present(app);
+  app.ui.room.shortcut({ key: 'q' })();
+  const phone = joinPhone(room, 'a');
+  await delivered();
+  phone.choose(1);
+  await delivered();
+
+  const [sight, { lesson }] = [sightOf(app), app.guide];
+  for (let i = 0; i < 20 && app.guide.lesson === lesson; i++) await clickBack(app);
+  expect(app.guide.lesson).not.toBe(lesson);
+  for (let i = 0; i < 20 && sightOf(app) !== sight; i++) await clickOn(app);
+  await delivered();
+  expect([sightOf(app), phone.isOpen, phone.vote.choice]).toEqual([sight, true, 1]);
+  app.ui.room.end();
+  room.end();
+});

@@ -216,6 +216,18 @@ test.each([
   expect([screenOf(app).split(' ')[0], lectureBookmark(app.ui)]).toEqual([screen, bookmark]);
 });
 
+test.each(['summary', 'closing'] as const)(
+  'left at its %s, Page Down on its outline starts it anew',
+  async (slide) => {
+    const { app, toOutline } = await presentRendered();
+    await resumeLecture(app, { lesson: 10, step: 3, slide });
+    await toOutline();
+    expect([screenOf(app), lectureBookmark(app.ui)?.slide]).toEqual(['outline', slide]);
+    await clickOn(app);
+    expect(screenOf(app).split(' ')[0]).toBe('1.1');
+  },
+);
+
 test('Back keeps its place, until it moves on from where Back has led', async () => {
   const { app, historyEntry } = await presentRendered();
   const backToOutline = historyEntry();

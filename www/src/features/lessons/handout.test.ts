@@ -37,6 +37,16 @@ test('a handout has the recap, the table, the terms and the answer to a quiz', (
   expect(answers).toContain('1: “Yes” Neither descends.');
 });
 
+test('screens share a picture, but a question has it again', () => {
+  const ask = { question: 'So?', choices: [{ text: 'Yes', when: {} }], right: 'R', wrong: 'W' };
+  const guide = [{ before: [{ say: 'One.' }, { say: 'Two.' }], say: 'Three.', ask }];
+  const ring = ['<svg/>'];
+  const pictures = [{ screens: { [-2]: ring, [-1]: ring, 0: ring } }];
+  const [body = ''] = handout({ guide }, '', pictures).split('<footer>');
+  const sections = body.split('<section>').slice(1);
+  expect(sections.map((section) => section.includes('<img'))).toEqual([true, false, true]);
+});
+
 test.each(LESSONS)(
   'the handout of lesson $number has every screen before its answers',
   ({ scenario }) => {

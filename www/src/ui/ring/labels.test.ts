@@ -50,6 +50,21 @@ test.each([
   expect(lines.map((line) => line.text)).toContain(text);
 });
 
+test.each([
+  ['sloppy', 2, 'stale'],
+  ['strict', 4, 'last saved'],
+])(
+  'under a %s quorum, step 5.%i calls a copy that lacks the eggs “%s”',
+  async (quorum, step, note) => {
+    const { run, guide } = await endOf(5, step);
+    const detail = { hasClocks: false, isNumbered: false, hasPlaces: false, look: guide.look };
+    const label = replicaLabels(run, run.snap.key, detail).find(({ of }) => of === 'A');
+    expect(run.snap.ring.quorum).toBe(quorum);
+    expect(label.lines.map(({ text }) => text)).toEqual([note, 'milk']);
+    expect(label.mark).toBe(note === 'stale' ? note : undefined);
+  },
+);
+
 test('anti-entropy names and counts the keys that it sent', async () => {
   const { run, guide } = await endOf(8, 5);
   const transfers = guide.shownRun && transfersOf(run, guide.shownRun);
