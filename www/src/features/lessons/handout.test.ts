@@ -49,6 +49,16 @@ test.each(LESSONS)('in lesson $number, each prediction and task ends its page', 
   );
 });
 
+test('screens share a picture, but a question has it again', () => {
+  const ask = { question: 'So?', choices: [{ text: 'Yes', when: {} }], right: 'R', wrong: 'W' };
+  const guide = [{ before: [{ say: 'One.' }, { say: 'Two.' }], say: 'Three.', ask }];
+  const ring = ['<svg/>'];
+  const pictures = [{ screens: { [-2]: ring, [-1]: ring, 0: ring } }];
+  const [body = ''] = handout({ guide }, '', pictures).split('<footer>');
+  const sections = body.split('<section>').slice(1);
+  expect(sections.map((section) => section.includes('<img'))).toEqual([true, false, true]);
+});
+
 test.each(LESSONS)(
   'the handout of lesson $number has every screen before its answers',
   ({ scenario }) => {
