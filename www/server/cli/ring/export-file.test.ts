@@ -43,3 +43,9 @@ test.for([
     `line 2: a redirect in Windows PowerShell may have garbled this export. If "${key.slice(2)}"`,
   ),
 );
+
+test('an old export in UTF-8 may have characters beyond ASCII', async () => {
+  const bytes = Buffer.from(exported(`${JSON.stringify(record('Zoë'))}\n`));
+  const { value } = await readRecords('keys.jsonl', Readable.from([bytes])).next();
+  expect(value.record.key).toBe('Zoë');
+});
