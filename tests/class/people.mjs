@@ -113,12 +113,17 @@ export class Teacher extends Person {
     screen: 0,
     phase: 'asked',
     jumpTarget: null,
+    isBetweenSteps: false,
+    traces: [],
     isLesson: true,
     isPresented: true,
     scenario: { title: 'Lesson' },
     present() {},
     jump() {},
-    choose: () => this.#show({ phase: 'over', trace: { truth: 0 } }),
+    choose: () => {
+      this.guide.traces[this.guide.at] = { truth: 0 };
+      this.#show({ phase: 'over', trace: { truth: 0 } });
+    },
   };
 
   /** Opens the lesson at its present step, and presses Class. */
