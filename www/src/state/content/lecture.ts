@@ -92,7 +92,7 @@ export const CLOSING = {
   question: 'We kill all three replicas. Can Ann still save her cart through D?',
   /** For the speaker's window. */
   answer:
-    'Yes: D, E and F are fallback nodes, and they count toward W. Press Add milk, and kill A, B and C. Then let Ann put eggs via D.',
+    'Yes: D, E and F are fallback nodes, and they count toward W. Press Add milk, and kill A, B and C. Then let Ann put eggs via D. After a rehearsal, choose Start over first.',
 };
 
 /** Returns the screens of a step that a part shows. `at` counts from 0. */
