@@ -61,7 +61,7 @@ export function labTests(program, folder) {
     const slow = file('slow.js', 'const big = new Array(1e5).fill(1); for (;;) big.join();');
     for (const [args, code, message] of [
       [['cart'], 2, /lab: found cart, allowed/],
-      [['cart', 'missing.js'], 2, /missing\.js: found no such file/],
+      [['cart', 'missing.js'], 2, /missing\.js cannot be read: no such file/],
       [[invalid, slow], 2, /invalid\.json: cases\[0\]\.steps\[0\]: .*"Z"/],
       [['cart', slow, '--timeout', '1'], 3, /slow\.js: The code was stopped after 1 s/],
     ]) {
