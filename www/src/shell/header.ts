@@ -70,7 +70,7 @@ function places({ app, menu, host }: Parts): TemplateResult | typeof nothing {
       @click=${ui.link({ page: { kind: 'course' } })}>Course</button>
     <button class="quiet to-whiteboard" aria-current=${current(isOnBoard)}
       @click=${() => openWhiteboard(app)}>Whiteboard</button>
-    <button class="quiet" aria-current=${current(isExploring)}
+    <button class="quiet to-explore" aria-current=${current(isExploring)}
       @click=${ui.link({ subject: { kind: 'shop' }, layout: 'explore', ...ring })}>Explore</button>
     ${ui.isWhole && !ui.room ? placeLink(host, 'live=shop', 'Live ring', 'quiet to-live') : nothing}`;
 }
