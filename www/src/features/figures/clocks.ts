@@ -44,7 +44,7 @@ const CARD = 100;
 const HEAD = 26;
 const LINE = 16;
 const ENTRY = { width: 32, height: 20 };
-const ROOM = { columns: 4, height: 236 };
+const ROOM = { columns: 4, height: 192 };
 
 const writesIn = (moves: readonly Move[]): number => moves.filter(({ via }) => via).length;
 const linesOf = ({ cart }: MadeVersion): string[] =>
