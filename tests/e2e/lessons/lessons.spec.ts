@@ -13,10 +13,11 @@ const CLOCKS = lessonNumber(6);
 
 test('lesson 1 by pointer: a key’s replicas show before it is sent', async ({ page }) => {
   const lesson = await Reader.open(page, HASHING.title);
-  const { ring } = lesson;
   await lesson.toTask(HASHING);
-  await expect(page.getByRole('tabpanel')).toContainText('cart:ben');
-  await send(lesson, 'writes jam', { Node: await ring.replica(1) });
+  const row = page.getByRole('row', { name: /^cart:ben/ });
+  await expect(row.getByRole('cell', { name: 'empty' })).toHaveCount(3);
+  const card = page.locator('.ring .label', { hasText: 'replica 1' });
+  await send(lesson, 'writes jam', { Node: (await card.getAttribute('data-of')) ?? '' });
   await lesson.told('Done.');
 });
 
