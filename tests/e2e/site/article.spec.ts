@@ -40,7 +40,6 @@ const TRIES: Record<string, (figure: Locator) => Promise<void>> = {
     await shows(figure, 'Goal reached');
   },
   async Quorums(figure) {
-    await press(figure, 'Read from C');
     await shows(figure, 'Stale read');
     for (const index of [1, 2]) await slide(figure, 'ArrowRight', index);
     await shows(figure, 'must share a node');
