@@ -27,7 +27,7 @@ jobs:
           path: path with spaces
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           cache: npm
           cache-dependency-path: path with spaces/package-lock.json
       - uses: actions/cache@v5
@@ -44,8 +44,7 @@ jobs:
   all:
     runs-on: ubuntu-latest
     container:
-      # The oldest supported Node.
-      image: node:20.19-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=2g
     # docs/contributing/testing.md has the duration. A run that times out saves no cache.
     timeout-minutes: 120

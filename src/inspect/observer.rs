@@ -191,7 +191,7 @@ pub(crate) fn describe_packet(packet: &[u8]) -> Vec<PacketMessage> {
 }
 
 fn encode(value: &impl serde::Serialize) -> String {
-    let bytes = postcard::to_allocvec(value).expect("a vector has room for any value");
+    let bytes = postcard::to_vec(value).expect("a vector has room for any value");
     Base64Unpadded::encode_string(&bytes)
 }
 

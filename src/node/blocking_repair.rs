@@ -90,7 +90,7 @@ impl Node {
             return answer(origin, reply, out);
         };
         let replicas = self.membership.view().ring().homes(running.partition);
-        let read: SmallVec<_> = op.responders().filter(|node| replicas.contains(node)).collect();
+        let read: SmallVec<_, _> = op.responders().filter(|node| replicas.contains(node)).collect();
         let holders_min = holders_min(&self.config, replicas.len(), op.tally.need());
         op.write_back = Some(Box::new(WriteBack::new(reply, result, read, holders_min)));
         self.continue_write_back(now, sequence, out);
@@ -108,7 +108,7 @@ impl Node {
         let Some(mut write_back) = op.write_back.take() else { return };
         let (key, result) = (key.clone(), write_back.result.clone());
         let ring = self.membership.view().ring();
-        let responders: SmallVec<[NodeId; 4]> = op.responders().skip(write_back.handled).collect();
+        let responders: SmallVec<NodeId, 4> = op.responders().skip(write_back.handled).collect();
         write_back.handled += responders.len();
         let cause = Cause::own(Mechanism::ReadRepair, request);
         let mut is_own_stale = false;

@@ -213,7 +213,7 @@ impl Node {
         let is_due = |&(node, _): &_| {
             self.config.read_repair != ReadRepair::Off && ring.is_home(partition, node)
         };
-        let stale: SmallVec<[(NodeId, Record); 4]> = op.repairs().filter(is_due).collect();
+        let stale: SmallVec<(NodeId, Record), 4> = op.repairs().filter(is_due).collect();
         let cause = Cause::own(Mechanism::ReadRepair, request);
         for &(node, _) in &stale {
             out.hands_on(&key, node, Cause { peer: op.source_for(node), ..cause });

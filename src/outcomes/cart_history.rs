@@ -33,7 +33,7 @@ impl Item {
     }
 }
 
-pub type Items = SmallVec<[Item; 4]>;
+pub type Items = SmallVec<Item, 4>;
 
 /// What one write does to the items that its shopper has read.
 #[derive(Clone, Debug, Default)]

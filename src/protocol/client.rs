@@ -19,7 +19,7 @@ pub const SILENT_MAX: usize = 64;
 pub struct Library {
     view: Option<Rc<View>>,
     /// Who could not be reached, or did not answer in time, since the last poll that was due.
-    silent: SmallVec<[NodeId; 2]>,
+    silent: SmallVec<NodeId, 2>,
     /// The node that was asked for its view, and when.
     polled: Option<(NodeId, Instant)>,
 }

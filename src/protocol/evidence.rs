@@ -18,7 +18,7 @@ const EXCHANGES_MAX: usize = 8;
 pub struct EvidenceTracker {
     input: Evidence,
     /// The views that would continue the exchanges of the current and of the previous round.
-    expected: [SmallVec<[(NodeId, Asks); 2]>; 2],
+    expected: [SmallVec<(NodeId, Asks), 2>; 2],
 }
 
 impl EvidenceTracker {

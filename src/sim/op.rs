@@ -27,7 +27,7 @@ pub struct OpRecord {
     pub value: Option<Vec<u8>>,
     pub metadata: Vec<(String, String)>,
     /// The dot that each coordinator of a write has given it.
-    pub dots: SmallVec<[Dot; 1]>,
+    pub dots: SmallVec<Dot, 1>,
     /// The answers that R or W asked for.
     pub need: u32,
     pub started: Instant,

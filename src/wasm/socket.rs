@@ -113,16 +113,14 @@ mod tests {
     use crate::wasm::inbox::tests::arrive;
     use wasm_bindgen_test::wasm_bindgen_test as test;
 
-    /// One to a port where nobody listens; `None` where there are no WebSockets, as in Node 20.
-    fn socket() -> Option<Socket> {
-        let class = js_sys::Reflect::get(&js_sys::global(), &"WebSocket".into());
-        let is_there = class.is_ok_and(|class| class.is_function());
-        is_there.then(|| Socket::opened("ws://127.0.0.1:9/", None).expect("it dials"))
+    /// Dials a port where nobody listens.
+    fn socket() -> Socket {
+        Socket::opened("ws://127.0.0.1:9/", None).expect("it dials")
     }
 
     #[test]
     fn a_dropped_socket_has_no_listener_and_is_closing() {
-        let Some(socket) = socket() else { return };
+        let socket = socket();
         let (raw, inbox) = (socket.socket.clone(), Rc::clone(&socket.inbox));
         arrive(&raw, &[1]);
         drop(socket);
@@ -134,14 +132,13 @@ mod tests {
 
     #[test]
     fn what_is_sent_before_it_is_open_is_dropped_and_counted() {
-        let Some(socket) = socket() else { return };
+        let socket = socket();
         assert!(!socket.send(&[1]));
         assert_eq!((socket.state(), socket.dropped()), (WebSocket::CONNECTING, 1));
     }
 
     #[test]
     fn an_address_that_is_none_is_refused_with_a_sentence() {
-        let Some(_socket) = socket() else { return };
         let error = Socket::open("http://[", None).expect_err("it is refused");
         let text = String::from(js_sys::Error::from(JsValue::from(error)).message());
         assert!(text.len() > 10, "{text}");

@@ -1,7 +1,9 @@
 //! Values as postcard writes them, and read back strictly.
 
+use std::convert::Infallible;
+
 use postcard::ser_flavors::Flavor;
-use postcard::{Deserializer, Error, serialize_with_flavor};
+use postcard::{BufferFull, Deserializer, DeserializerError, serialize_with_flavor};
 use serde::{Deserialize, Serialize};
 
 use crate::protocol::message::Write;
@@ -46,7 +48,7 @@ where
     let value = T::deserialize(&mut from);
     let rest = from.finalize().map_or(0, <[u8]>::len);
     let value = value.map_err(|error| match error {
-        Error::DeserializeUnexpectedEnd => DecodeError::BodyEndsEarly,
+        DeserializerError::Decode(postcard::DecodeError::Pop(_)) => DecodeError::BodyEndsEarly,
         _ => DecodeError::Mangled { at: bytes.len() - rest },
     })?;
     if rest > 0 {
@@ -70,27 +72,29 @@ enum Sink<'b> {
 impl<'b> Flavor for Sink<'b> {
     /// What was left to compare with.
     type Output = &'b [u8];
+    type PushError = BufferFull;
+    type FinalizeError = Infallible;
 
-    fn try_extend(&mut self, data: &[u8]) -> postcard::Result<()> {
+    fn try_extend(&mut self, data: &[u8]) -> Result<(), BufferFull> {
         match self {
             Sink::Append { into, until } => {
                 if data.len() > until.saturating_sub(into.len()) {
-                    return Err(Error::SerializeBufferFull);
+                    return Err(BufferFull);
                 }
                 into.extend_from_slice(data);
             }
             Sink::Compare { with } => {
-                *with = with.strip_prefix(data).ok_or(Error::SerializeBufferFull)?;
+                *with = with.strip_prefix(data).ok_or(BufferFull)?;
             }
         }
         Ok(())
     }
 
-    fn try_push(&mut self, data: u8) -> postcard::Result<()> {
+    fn try_push(&mut self, data: u8) -> Result<(), BufferFull> {
         self.try_extend(&[data])
     }
 
-    fn finalize(self) -> postcard::Result<&'b [u8]> {
+    fn finalize(self) -> Result<&'b [u8], Infallible> {
         match self {
             Sink::Append { .. } => Ok(&[]),
             Sink::Compare { with } => Ok(with),

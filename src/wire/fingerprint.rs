@@ -54,7 +54,7 @@ fn samples() -> Vec<Vec<u8>> {
     of_hosts.extend(scans.map(Body::Scan));
     let request = RequestId { life: 1, sequence: 2 };
     of_hosts.push(Body::PartialChunk(PartialChunk { request, refused: keys }));
-    let of_hosts = of_hosts.iter().map(|body| postcard::to_allocvec(body).unwrap());
+    let of_hosts = of_hosts.iter().map(|body| postcard::to_vec(body).unwrap());
     let of_nodes = PACKETS.iter().filter(|(name, _)| name.starts_with("good-"));
     of_hosts.chain(of_nodes.map(|(_, frame)| frame[HEADER_BYTES..].to_vec())).collect()
 }

@@ -33,7 +33,7 @@ async function openCourse(page) {
   // The lesson plays up to its first question, and waits there.
   const moment = () =>
     page.locator('[lesson]').evaluate(async (one) => (await one.playground.state()).now_ms);
-  for (let [before, now] = [-1, 0]; before !== now; ) {
+  for (let [before, now] = [-1, 0]; before !== now;) {
     before = now;
     await page.waitForTimeout(3000);
     now = await moment();

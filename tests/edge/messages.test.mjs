@@ -71,7 +71,7 @@ function opening(name, via, config) {
   const [peer, other] = [name, via].map((one) => new Peer(options(one), new Uint8Array()));
   peer.join(peer.greet(other.hello()));
   const packets = [];
-  for (let isDone = false; !isDone; ) {
+  for (let isDone = false; !isDone;) {
     const wants = peer.pump();
     packets.push(...wants.packets.map(({ bytes }) => bytes.slice()));
     if (wants.append) peer.durable(wants.append.batch);

@@ -30,7 +30,7 @@ export function damaged(bytes, kind, at) {
 /** Returns the ranges of a journal's records, up to the first that is torn or damaged. */
 export function recordsOf(bytes) {
   const ranges = [];
-  for (let at = HEADER_BYTES; at + 8 < bytes.length; ) {
+  for (let at = HEADER_BYTES; at + 8 < bytes.length;) {
     const end = at + 8 + bytes.readUInt32LE(at);
     if (md5(bytes.subarray(at + 8, end)).compare(bytes, at + 4, at + 8, 0, 4) !== 0) break;
     ranges.push([at, end]);

@@ -156,7 +156,7 @@ export async function fill({ world, oracle }, first) {
 /** Returns the records of all pages, or nothing if the export fails. */
 export async function exportThrough({ scheduler }, { host, thread }) {
   const records = [];
-  for (let after; ; ) {
+  for (let after; ;) {
     const scan = thread.run(() => host.operator.scan(after, 1_000, false));
     const { value: page } = await scheduler.settle(scan, 8_000);
     if (!page || page.error) return undefined;

@@ -37,9 +37,9 @@ test('a tool reports its exit status, and one that is killed has failed', async 
   assert.equal(await tool('node', ['-e', 'process.kill(process.pid, "SIGKILL")']), 1);
 });
 
-test('only versions of Node on which vite runs are accepted', () => {
-  const good = ['20.19.0', '22.12.0', '24.0.0', '26.10.0'];
-  const bad = ['18.20.8', '20.18.3', '21.7.3', '22.11.0'];
+test('only Node 26 and newer are accepted', () => {
+  const good = ['26.0.0', '26.10.0', '100.0.0'];
+  const bad = ['8.17.0', '20.19.0', '24.11.0', '25.9.0'];
   assert.deepEqual([...good, ...bad].filter(isSupported), good);
 });
 

@@ -1,23 +1,22 @@
 // @ts-check
 // Node itself. Imported before anything else, so it keeps to what old versions understand.
 
-const RECOMMENDED = 24;
+/** `engines` in package.json states the same major version. */
+const REQUIRED = 26;
 
 /**
- * Whether vite runs on this version. `engines` in package.json states the same range.
  * @param {string} version
  * @returns {boolean}
  */
 export function isSupported(version) {
-  const [major, minor] = version.split('.').map(Number);
-  return major > 22 || (major === 22 && minor >= 12) || (major === 20 && minor >= 19);
+  return Number.parseInt(version, 10) >= REQUIRED;
 }
 
 export function demandNode() {
   if (isSupported(process.versions.node)) return;
   console.error(
-    `✕ Node ${process.versions.node} is not supported: use 22.12 or newer, or Node 20 from ` +
-      `20.19. Install a current version with:\n\n${installSteps()}`,
+    `✕ Node ${process.versions.node} is not supported: use ${REQUIRED} or newer. ` +
+      `Install it with:\n\n${installSteps()}`,
   );
   process.exit(1);
 }
@@ -28,7 +27,7 @@ function installSteps() {
   }
   // Without N_PREFIX, n writes to /usr/local, which needs root.
   return (
-    `    N_PREFIX="$HOME/.n" npx --yes n ${RECOMMENDED} && export PATH="$HOME/.n/bin:$PATH"\n\n` +
+    `    N_PREFIX="$HOME/.n" npx --yes n ${REQUIRED} && export PATH="$HOME/.n/bin:$PATH"\n\n` +
     'To keep it, add the export to your shell’s profile.'
   );
 }

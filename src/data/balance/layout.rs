@@ -13,7 +13,7 @@ const BALANCED_PERCENT: u64 = 80;
 const SEGMENTS: usize = 128;
 
 /// Members, as indices.
-type Members = SmallVec<[usize; 4]>;
+type Members = SmallVec<usize, 4>;
 
 /// The owners that a clockwise walk meets first.
 #[derive(Clone, Default, PartialEq)]
@@ -157,11 +157,11 @@ impl Layout {
 
     /// Returns the owners of a segment's neighbours, and the member with the least load. Load moves
     /// mostly within a zone, so with zones it adds the neighbours in each, and lightly loaded ones.
-    fn candidates(&self, at: usize) -> SmallVec<[usize; 16]> {
+    fn candidates(&self, at: usize) -> SmallVec<usize, 16> {
         let (count, members) = (self.segments.len(), 0..self.loads.len());
         let owner_at = |step: usize| self.segments[(at + step) % count].owner;
         let lightest = members.clone().min_by_key(|&member| self.loads[member]);
-        let mut all: SmallVec<_> =
+        let mut all: SmallVec<_, _> =
             [count - 1, 1].map(owner_at).into_iter().chain(lightest).collect();
         if self.shares.len() > 1 {
             let load_by_share = |&member: &usize| {

@@ -67,17 +67,17 @@ impl Entry {
 /// A vector clock: the events that it knows of, in the order of actors. Entries of one actor
 /// neither overlap nor touch.
 #[derive(Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
-pub struct Clock(pub(super) SmallVec<[Entry; 3]>);
+pub struct Clock(pub(super) SmallVec<Entry, 3>);
 
 impl Clone for Clock {
     /// As bytes; what is derived goes entry by entry.
     fn clone(&self) -> Clock {
-        Clock(SmallVec::from_slice(&self.0))
+        Clock(SmallVec::from(self.0.as_slice()))
     }
 
     fn clone_from(&mut self, from: &Clock) {
         self.0.clear();
-        self.0.extend_from_slice(&from.0);
+        self.0.extend(&from.0);
     }
 }
 

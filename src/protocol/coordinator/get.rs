@@ -25,7 +25,7 @@ pub(crate) fn has_value(held: &Held) -> bool {
 pub struct GetOp {
     pub tally: Tally,
     merged: Held,
-    answers: SmallVec<[(NodeId, Held); 4]>,
+    answers: SmallVec<(NodeId, Held), 4>,
     /// Fallback nodes whose "not found" does not count yet.
     postponed: Vec<NodeId>,
     /// The replicas that have said that they are refilling.

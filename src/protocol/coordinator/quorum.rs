@@ -10,7 +10,7 @@ use crate::data::ring::Ring;
 use crate::protocol::config::QuorumRule;
 use crate::protocol::message::Replica;
 
-pub type Replicas = SmallVec<[Replica; 4]>;
+pub type Replicas = SmallVec<Replica, 4>;
 
 /// The first N healthy nodes. The k-th suspected home is stood in for by the k-th healthy node
 /// past the homes. Fewer than N when there are not so many healthy. Nobody stands in who is about
@@ -25,7 +25,7 @@ pub fn first_healthy(
 ) -> Replicas {
     let homes = ring.homes(partition);
     let mut replicas = Replicas::new();
-    let mut missing: SmallVec<[NodeId; 4]> = SmallVec::new();
+    let mut missing: SmallVec<NodeId, 4> = SmallVec::new();
     for &node in homes {
         match is_suspected(node) {
             false => replicas.push(Replica { node, stands_in_for: None }),

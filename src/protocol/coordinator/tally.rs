@@ -41,7 +41,7 @@ pub struct Tally {
     counts_stand_ins: bool,
     answered: usize,
     is_client_told: bool,
-    asked: SmallVec<[(Replica, Standing); 4]>,
+    asked: SmallVec<(Replica, Standing), 4>,
 }
 
 impl Tally {

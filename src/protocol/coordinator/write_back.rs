@@ -15,8 +15,8 @@ pub(crate) struct WriteBack {
     /// How many of the read's responses have been compared with the result.
     pub handled: usize,
     /// The replicas that formed the read's quorum.
-    read: SmallVec<[NodeId; 4]>,
-    holders: SmallVec<[NodeId; 4]>,
+    read: SmallVec<NodeId, 4>,
+    holders: SmallVec<NodeId, 4>,
     holders_min: usize,
 }
 
@@ -25,7 +25,7 @@ impl WriteBack {
     pub fn new(
         reply: Pooled<Reply>,
         result: Record,
-        read: SmallVec<[NodeId; 4]>,
+        read: SmallVec<NodeId, 4>,
         holders_min: usize,
     ) -> WriteBack {
         WriteBack { reply, result, handled: 0, read, holders: SmallVec::new(), holders_min }

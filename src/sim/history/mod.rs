@@ -62,11 +62,11 @@ pub(crate) struct Request {
     /// The versions that a read returned do not supersede every write acknowledged before it.
     pub is_stale: bool,
     /// What a write carried, or what a read returned.
-    pub values: SmallVec<[Value; 1]>,
+    pub values: SmallVec<Value, 1>,
     /// The ids of the versions that a write has made, or that a read returned.
-    pub versions: SmallVec<[u64; 1]>,
+    pub versions: SmallVec<u64, 1>,
     /// The replicas whose responses formed the quorum of a read.
-    pub replicas: SmallVec<[NodeId; 3]>,
+    pub replicas: SmallVec<NodeId, 3>,
 }
 
 /// What a check has found.
@@ -187,7 +187,7 @@ struct Register {
     /// The index of each operation's request.
     requests: Vec<usize>,
     /// For each request, the numbers of its values.
-    numbers: Vec<SmallVec<[u32; 2]>>,
+    numbers: Vec<SmallVec<u32, 2>>,
     /// Indexed by those numbers.
     values: Vec<Uses>,
 }

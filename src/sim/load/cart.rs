@@ -51,7 +51,7 @@ pub fn value(items: &[String]) -> Value {
         if !value.is_empty() {
             value.push(b',');
         }
-        value.extend_from_slice(item.as_bytes());
+        value.extend(item.as_bytes());
     }
     value
 }

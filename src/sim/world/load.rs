@@ -452,9 +452,9 @@ impl World {
 
 /// A value like no other, so long.
 fn value_of(number: u64, bytes: usize) -> Value {
-    let mut value = Value::from_elem(b'.', bytes.max(1));
+    let mut value: Value = std::iter::repeat_n(b'.', bytes.max(1)).collect();
     // Its decimal digits, the last one first.
-    let (mut digits, mut rest) = (SmallVec::<[u8; 20]>::new(), number);
+    let (mut digits, mut rest) = (SmallVec::<u8, 20>::new(), number);
     while rest > 0 || digits.is_empty() {
         digits.push(b'0' + (rest % 10) as u8);
         rest /= 10;

@@ -39,7 +39,7 @@ pub(crate) struct Change {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub(crate) struct Stored {
     /// [`Value::Empty`] is a tombstone.
-    pub values: SmallVec<[Value; 1]>,
+    pub values: SmallVec<Value, 1>,
     pub is_hint: bool,
     pub is_down: bool,
     /// What has happened to the disk of a node that is down.
@@ -178,8 +178,8 @@ impl Recording {
             return false;
         }
         let events = self.replay.log().newest().take_while(|event| event.id >= first);
-        let mut requests = SmallVec::<[(usize, Option<u64>); 4]>::new();
-        let mut nodes = SmallVec::<[NodeId; 4]>::new();
+        let mut requests = SmallVec::<(usize, Option<u64>), 4>::new();
+        let mut nodes = SmallVec::<NodeId, 4>::new();
         let mut crashed = None;
         for event in events {
             match &event.what {

@@ -98,7 +98,7 @@ test('a run during which the page was suspended gets no verdict', async ({ page 
   await live.press('Run with last write wins');
   await expect(marks(page, 'acknowledged').first()).toBeVisible(SLOW);
   await page.evaluate(() => {
-    for (const end = Date.now() + 3_000; Date.now() < end; );
+    for (const end = Date.now() + 3_000; Date.now() < end;);
   });
   await expect(live.caption).toContainText('The run was interrupted');
   await expect(page.getByRole('row', { name: /^the last write wins/ })).toContainText('not run');

@@ -227,7 +227,7 @@ export class BrowserPair {
 
   async #wait(what: string, probe: (browser: Browser) => Promise<unknown>): Promise<void> {
     await this.#inBoth(async (browser) => {
-      for (const deadline = performance.now() + WAIT_MS; performance.now() < deadline; ) {
+      for (const deadline = performance.now() + WAIT_MS; performance.now() < deadline;) {
         if (await probe(browser)) return;
         await new Promise((resolve) => setTimeout(resolve, 100));
       }

@@ -24,7 +24,7 @@ async function blockInWrite(
   const { host } = target.getRootNode() as ShadowRoot;
   const { playground } = host as unknown as { playground: Face };
   const watch = async (): Promise<void> => {
-    for (let start_ms = Number.POSITIVE_INFINITY; ; ) {
+    for (let start_ms = Number.POSITIVE_INFINITY; ;) {
       const { now_ms, ops } = await playground.state();
       if (Object.values(ops).some(({ outcome }) => outcome === 'pending'))
         start_ms = Math.min(start_ms, now_ms);

@@ -154,7 +154,7 @@ export async function soakRing(minutes, log) {
     ];
     await round(() => sleep(MEASURED_MS).then(() => 'at the beginning'));
     const until = performance.now() + minutes * 60_000;
-    for (let left = []; performance.now() < until; ) {
+    for (let left = []; performance.now() < until;) {
       // Each once before any comes again.
       if (left.length === 0) left = [...faults];
       await round(draw(left));

@@ -4,7 +4,9 @@
 //! mutable access: no function, no field, and no cell that a shared reference could change.
 
 use syn::visit::{self, Visit};
-use syn::{FnArg, Ident, ImplItem, ItemFn, ItemImpl, ItemStruct, Signature, Type, Visibility};
+use syn::{
+    FnArg, Ident, ImplItem, ItemFn, ItemImpl, ItemStruct, ReceiverKind, Signature, Type, Visibility,
+};
 
 use crate::source::Source;
 
@@ -56,7 +58,11 @@ fn changes_node(signature: &Signature, is_method_of_node: bool) -> bool {
     };
     signature.inputs.iter().any(|input| {
         let ty = match input {
-            FnArg::Receiver(receiver) => &*receiver.ty,
+            FnArg::Receiver(receiver) => match &receiver.kind {
+                ReceiverKind::Typed(_, ty) => &**ty,
+                ReceiverKind::Reference(_, _, None) => return false,
+                _ => return is_method_of_node,
+            },
             FnArg::Typed(argument) => &*argument.ty,
         };
         match ty {

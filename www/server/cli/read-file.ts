@@ -13,7 +13,7 @@ export function readUpTo(file: string | typeof STANDARD_INPUT, bytesMax: number)
     // A pipe or a device does not know its size.
     const pieces: Buffer[] = [];
     const buffer = Buffer.allocUnsafe(PIECE_BYTES);
-    for (let total = 0; total <= bytesMax; ) {
+    for (let total = 0; total <= bytesMax;) {
       const count = readPiece(descriptor, buffer);
       if (count === 0) return Buffer.concat(pieces);
       pieces.push(Buffer.from(buffer.subarray(0, count)));

@@ -91,7 +91,7 @@ async function discard(reader: ReadableStreamDefaultReader<Uint8Array>): Promise
   };
   const timer = setTimeout(giveUp, DRAIN_MAX.ms);
   try {
-    for (let bytes = 0; isComplete; ) {
+    for (let bytes = 0; isComplete;) {
       const { value } = await reader.read();
       if (!value) break;
       bytes += value.length;

@@ -58,7 +58,7 @@ export class Scrubber {
   async #pass(chunks: Chunks): Promise<void> {
     let allowance = SCRUB_BYTES;
     for await (const chunk of chunks) {
-      for (let at = 0; at < chunk.length; ) {
+      for (let at = 0; at < chunk.length;) {
         const part = chunk.subarray(at, at + allowance);
         if (!this.#check(part)) return;
         at += part.length;

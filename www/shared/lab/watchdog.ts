@@ -20,9 +20,7 @@ export type Outcome =
   | { type: 'invalid' | 'crashed'; message: string };
 
 export type WorkerMessage =
-  | Outcome
-  | { type: 'enter'; name: FunctionName | null }
-  | { type: 'leave' };
+  Outcome | { type: 'enter'; name: FunctionName | null } | { type: 'leave' };
 
 export const CALL_SECONDS = 5;
 /** All calls together may take this many times as long: by default half of Gradescope's limit. */

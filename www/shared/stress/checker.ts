@@ -87,7 +87,7 @@ export function replacementOf(writes: readonly Write[], lost: Write): Replacemen
   const sent = writes.filter(({ key, outcome }) => key === lost.key && outcome !== 'failed');
   const carriers = new Set([lost.number]);
   // A write is sent after the writes that it read, although it may have begun before them.
-  for (let size = 0; size < carriers.size; ) {
+  for (let size = 0; size < carriers.size;) {
     size = carriers.size;
     for (const { number, parents } of sent) {
       if (parents?.some((parent) => carriers.has(parent))) carriers.add(number);

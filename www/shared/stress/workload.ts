@@ -39,7 +39,7 @@ export async function runClients(
   });
   const run = async (member: Member, client: number): Promise<void> => {
     const rng = new Rng(`${plan.seed} client ${client}`);
-    for (let slot = 0; (slot + 1) * paceMs <= endMs; ) {
+    for (let slot = 0; (slot + 1) * paceMs <= endMs;) {
       await sleep(slot * paceMs + rng.below(paceMs) - now(), signal);
       if (signal.aborted) return;
       const number = writes.length;

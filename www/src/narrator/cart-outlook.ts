@@ -145,7 +145,7 @@ export class CartOutlook {
   async skip(goTo: (ms: number) => Promise<void>): Promise<void> {
     const { run } = this.app;
     const script = run.kept;
-    for (let beat = await this.nextBeat(); beat && run.kept === script; ) {
+    for (let beat = await this.nextBeat(); beat && run.kept === script;) {
       await goTo(beat.to_ms);
       beat = run.kept === script ? await this.nextBeat() : null;
     }

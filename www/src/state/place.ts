@@ -19,9 +19,7 @@ export interface PracticePage {
 
 /** A page covers the stage, which waits behind it. A lab's name is `cart`, or a file's address. */
 export type Page =
-  | { kind: 'course' | 'scenarios' | 'revise' }
-  | { kind: 'lab'; name: string }
-  | PracticePage;
+  { kind: 'course' | 'scenarios' | 'revise' } | { kind: 'lab'; name: string } | PracticePage;
 
 export interface Place {
   readonly subject: Subject;

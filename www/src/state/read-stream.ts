@@ -5,7 +5,7 @@ export async function readUpTo(
 ): Promise<Uint8Array | null> {
   const pieces: Uint8Array<ArrayBuffer>[] = [];
   let length = 0;
-  for (const reader = stream.getReader(); ; ) {
+  for (const reader = stream.getReader(); ;) {
     const { done, value } = await reader.read();
     if (done) return new Uint8Array(await new Blob(pieces).arrayBuffer());
     pieces.push(value);

@@ -4,14 +4,7 @@ import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 
 
 /** Each meaning has one colour. The class `means-…` sets `--mark` to it. */
 export type Meaning =
-  | 'failure'
-  | 'waiting'
-  | 'inconsistent'
-  | 'gossip'
-  | 'success'
-  | 'request'
-  | 'ink'
-  | 'quiet';
+  'failure' | 'waiting' | 'inconsistent' | 'gossip' | 'success' | 'request' | 'ink' | 'quiet';
 
 /** The paths are relative to the centre of a box of `MARK_SIZE`, so one path can draw many marks. */
 interface Definition {

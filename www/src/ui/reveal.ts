@@ -1,7 +1,7 @@
 /** Brings something into sight within the element: the page around it stays where its reader is. */
 export function reveal(thing: Element | null | undefined): void {
   const host = (thing?.getRootNode() as Partial<ShadowRoot> | undefined)?.host;
-  for (let box = thing?.parentElement ?? null; thing && box; ) {
+  for (let box = thing?.parentElement ?? null; thing && box;) {
     const [inner, outer] = [thing.getBoundingClientRect(), box.getBoundingClientRect()];
     // Scroll padding marks the part of the box that sticky controls cover.
     const covered =

@@ -42,7 +42,7 @@ fn a_record_supersedes_its_first_version_until_the_history_is_full() {
     for other in [&first, &full, &beyond] {
         assert_eq!((joined(&both, other), joined(other, &both)), (both.clone(), both.clone()));
     }
-    let encoded = postcard::to_allocvec(&*both).unwrap();
+    let encoded = postcard::to_vec(&*both).unwrap();
     assert!(encoded.len() <= both.bytes());
     assert_eq!(postcard::from_bytes::<Siblings>(&encoded).unwrap(), *both);
 }
@@ -100,7 +100,7 @@ fn a_key_stays_deleted_if_two_replicas_keep_different_tombstones() {
     let both = joined(&one, &other);
     assert!(both.is_deleted() && both.versions().len() == 1 && both == joined(&other, &one));
     assert!([&value, &one, &other].iter().all(|record| both.includes(record)));
-    let encoded = postcard::to_allocvec(&*both).unwrap();
+    let encoded = postcard::to_vec(&*both).unwrap();
     assert_eq!(postcard::from_bytes::<Siblings>(&encoded).unwrap(), *both);
     let again = write(9, None, Content::default());
     assert_eq!(joined(&both, &again).versions(), again.versions());

@@ -22,7 +22,7 @@ pub(super) struct KeyHealth {
     /// Whether some write is only on nodes that are down. A lost key may have such writes too.
     pub is_offline: bool,
     /// The replicas that are down, or lack one of the other writes.
-    pub lacking: SmallVec<[NodeId; 3]>,
+    pub lacking: SmallVec<NodeId, 3>,
     pub obstacle: Option<Obstacle>,
     pub need: Need,
     /// See `World::is_visitors_key`.
@@ -126,7 +126,7 @@ impl Subject<'_, '_> {
         let world = self.assessor.world;
         let (replicas, n) = (world.replicas_of(self.key), world.setup.config.n);
         let all = world.seen.oracle.owed().of_key(self.key).iter().map(|write| &write.version);
-        let mut writes: SmallVec<[&Version; 4]> = all.collect();
+        let mut writes: SmallVec<&Version, 4> = all.collect();
         let has = |node: NodeId, writes: &[&Version], with_hints: bool| {
             world.machine(node).is_up() && writes.iter().all(|it| self.has(node, it, with_hints))
         };
@@ -160,7 +160,7 @@ impl Subject<'_, '_> {
         } else {
             KeyState::UnderReplicated
         };
-        let lacking: SmallVec<[NodeId; 3]> =
+        let lacking: SmallVec<NodeId, 3> =
             replicas.iter().copied().filter(|&node| !has(node, &writes, false)).collect();
         let gaps = lacking.iter().flat_map(|&node| writes.iter().map(move |&write| (node, write)));
         let obstacle = gaps.filter_map(|(node, write)| self.obstacle(node, write)).max();

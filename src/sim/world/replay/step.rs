@@ -11,7 +11,7 @@ pub(super) struct Step<'w> {
     /// The world after the event.
     pub world: &'w World,
     pub at_ms: f64,
-    pub events: SmallVec<[&'w LogEvent; 16]>,
+    pub events: SmallVec<&'w LogEvent, 16>,
     pub tap: &'w Tap,
 }
 

@@ -21,7 +21,7 @@ export function makeFolder(folder: string): void {
   if (first === undefined) return;
   // Windows reports `first` with a \\?\ prefix, which no ancestor equals: stop at the root too.
   const existing = dirname(resolve(first));
-  for (let path = resolve(folder); path !== existing && path !== dirname(path); ) {
+  for (let path = resolve(folder); path !== existing && path !== dirname(path);) {
     path = dirname(path);
     syncFolder(path);
   }

@@ -1,6 +1,6 @@
 /** Serves a `Handler` with Node's HTTP server. */
 
-import { createServer, IncomingMessage, type RequestListener, type Server } from 'node:http';
+import { createServer, type IncomingMessage, type RequestListener, type Server } from 'node:http';
 import { getRequestListener, RequestError } from '@hono/node-server';
 import { json } from '../../http/answer.ts';
 import type { Handler } from '../../http/route.ts';
@@ -15,24 +15,9 @@ const TIMEOUTS = {
   keepAliveTimeout: 75_000,
 };
 
-/**
- * A request that counts as an upgrade only if it asks for a WebSocket. Node passes every other
- * offer, such as the `h2c` of Java and curl, to the `upgrade` listeners too, although it should be
- * served as HTTP/1.1 (RFC 9110, section 7.8). Node 20 has no `shouldUpgradeCallback` to say so.
- */
-class WebSocketOrHttp extends IncomingMessage {
-  // Node's constructor calls the setter before a private field would exist.
-  declare offersUpgrade: boolean;
-
-  get upgrade(): boolean {
-    const isWebSocket = () => this.headers.upgrade?.toLowerCase() === 'websocket';
-    return this.offersUpgrade && (this.method === 'CONNECT' || isWebSocket());
-  }
-
-  set upgrade(isOffered: boolean) {
-    this.offersUpgrade = isOffered;
-  }
-}
+/** Any other offer, such as the `h2c` of Java and curl, is served as HTTP/1.1 (RFC 9110, section 7.8). */
+const asksForWebSocket = ({ headers }: IncomingMessage): boolean =>
+  headers.upgrade?.toLowerCase() === 'websocket';
 
 /** `wrap` can pass some requests to other listeners. */
 export function httpServer(
@@ -43,7 +28,10 @@ export function httpServer(
     (request, { incoming }) => handler(request, incoming.socket.remoteAddress),
     { hostname: 'localhost', errorHandler },
   );
-  const server = createServer({ ...TIMEOUTS, IncomingMessage: WebSocketOrHttp }, wrap(listener));
+  const server = createServer(
+    { ...TIMEOUTS, shouldUpgradeCallback: asksForWebSocket },
+    wrap(listener),
+  );
   server.on('checkContinue', (incoming, outgoing) => {
     // Ask for the body only when the handler starts to read it.
     incoming.once('resume', () => outgoing.headersSent || outgoing.writeContinue());

@@ -131,7 +131,7 @@ export class JournalFile implements Journal {
     const buffer = this.#chunk;
     const open = (flags: number) => this.#open(this.#path, flags, OWN);
     try {
-      for (let at = 0; ; ) {
+      for (let at = 0; ;) {
         const length =
           (await readDirectly(open, buffer, at)) ??
           (await this.#file?.read(buffer, 0, buffer.length, at))?.bytesRead;
@@ -268,7 +268,7 @@ export class JournalFile implements Journal {
 
 async function readAll(file: Opened, length: number): Promise<Uint8Array> {
   const bytes = new Uint8Array(length);
-  for (let done = 0; done < length; ) {
+  for (let done = 0; done < length;) {
     const { bytesRead } = await file.read(bytes, done, length - done, done);
     if (bytesRead === 0) throw new Error(`only ${done} of ${length} bytes can be read`);
     done += bytesRead;
@@ -281,13 +281,13 @@ async function readAll(file: Opened, length: number): Promise<Uint8Array> {
  * a few MiB long at most.
  */
 function writeNow({ fd }: Opened, bytes: Uint8Array, at: number): void {
-  for (let done = 0; done < bytes.length; ) {
+  for (let done = 0; done < bytes.length;) {
     done += writeSync(fd, bytes, done, bytes.length - done, at + done);
   }
 }
 
 async function writeAll(file: Opened, bytes: Uint8Array, at: number): Promise<void> {
-  for (let done = 0; done < bytes.length; ) {
+  for (let done = 0; done < bytes.length;) {
     const { bytesWritten } = await file.write(bytes, done, bytes.length - done, at + done);
     done += bytesWritten;
   }

@@ -41,7 +41,7 @@ export class JournalTable implements Journal {
 
   *chunks(): Generator<Uint8Array> {
     const query = 'SELECT id, bytes FROM journal WHERE id > ? ORDER BY id LIMIT 1';
-    for (let after = 0; ; ) {
+    for (let after = 0; ;) {
       const [row] = this.#storage.sql
         .exec<{ id: number; bytes: ArrayBuffer }>(query, after)
         .toArray();

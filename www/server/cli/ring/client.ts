@@ -119,7 +119,7 @@ export class RingClient {
   async *pages(query: Record<string, string>, limit = Infinity): AsyncGenerator<ExportPage> {
     const parameters = new URLSearchParams(query);
     const warned = new Set<string>();
-    for (let left = limit; left > 0; ) {
+    for (let left = limit; left > 0;) {
       parameters.set('limit', String(Math.min(left, PAGE_KEYS_MAX)));
       const page = await this.request<ExportPage>('GET', `/export?${parameters}`);
       for (const name of page.skipped.filter((one) => !warned.has(one))) {

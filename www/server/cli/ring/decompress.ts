@@ -1,7 +1,7 @@
 /** Decompresses an input by its first bytes, whatever its name. */
 
 import { type Duplex, pipeline } from 'node:stream';
-import * as zlib from 'node:zlib';
+import { createGunzip, createZstdDecompress } from 'node:zlib';
 import { BadFlag } from '../flags.ts';
 import { whereUnixToolsRun } from '../shell.mjs';
 
@@ -14,11 +14,8 @@ interface Format {
   open?: () => Duplex;
 }
 
-/** Node has this function since 22.15. */
-const { createZstdDecompress } = zlib as { createZstdDecompress?: () => Duplex };
-
 const FORMATS: readonly Format[] = [
-  { name: 'gzip', magic: '1f8b', command: 'gzip -dc', open: zlib.createGunzip },
+  { name: 'gzip', magic: '1f8b', command: 'gzip -dc', open: createGunzip },
   { name: 'zstd', magic: '28b52ffd', command: 'zstd -dc', open: createZstdDecompress },
   { name: 'xz', magic: 'fd377a585a00', command: 'xz -dc' },
   { name: 'bzip2', magic: '425a68', command: 'bzip2 -dc' },

@@ -47,8 +47,7 @@ export interface Question<R> {
 }
 
 export type Outcome<R> =
-  | { result: R; question?: never }
-  | { result?: never; question: Question<R> };
+  { result: R; question?: never } | { result?: never; question: Question<R> };
 
 export interface Reader<R> {
   read(choose: Choose): R;

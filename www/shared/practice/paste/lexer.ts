@@ -68,7 +68,7 @@ export function lexerOf(text: string, isHexRing = false): Lexer {
 
 function split(part: string, rules: [RegExp, Rule[1]][]): Piece[] {
   const pieces: Piece[] = [];
-  for (let at = 0; at < part.length; ) {
+  for (let at = 0; at < part.length;) {
     for (const [pattern, make] of rules) {
       pattern.lastIndex = at;
       const match = pattern.exec(part);

@@ -274,7 +274,7 @@ function readTable(context: Context, lines: readonly Cell[]): number {
 export function readTables(context: Context): Cell[] {
   const lines = linesOf(context.text);
   const others: Cell[] = [];
-  for (let i = 0; i < lines.length; ) {
+  for (let i = 0; i < lines.length;) {
     const line = lines[i] as Cell;
     const isSentence = /^[^\t|,;]*\w[.?]$/.test(line.text) && !line.text.includes('  ');
     const mayBegin = !isRule(line) && !isSentence && line.text.length <= LINE_LENGTH_MAX;

@@ -52,7 +52,7 @@ function join(messages: readonly Uint8Array[]): Uint8Array {
 export function splitBatch(batch: Uint8Array): Uint8Array[] {
   const view = new DataView(batch.buffer, batch.byteOffset, batch.length);
   const messages: Uint8Array[] = [];
-  for (let at = LENGTH_BYTES; at <= batch.length; ) {
+  for (let at = LENGTH_BYTES; at <= batch.length;) {
     const end = at + view.getUint32(at - LENGTH_BYTES);
     messages.push(batch.slice(at, end));
     at = end + LENGTH_BYTES;

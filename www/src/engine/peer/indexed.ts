@@ -56,7 +56,7 @@ async function open(name: string): Promise<Journal> {
   return {
     bytes,
     async *chunks() {
-      for (let after = 0; ; ) {
+      for (let after = 0; ;) {
         const range = IDBKeyRange.lowerBound(after, true);
         const cursor = await db.transaction('appends').store.openCursor(range);
         if (!cursor) return;

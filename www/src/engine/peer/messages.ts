@@ -86,6 +86,4 @@ export type WorkerEvent =
   | { event: 'fatal'; reason: string };
 
 export type WorkerMessage =
-  | { id: number; value: unknown }
-  | { id: number; error: string }
-  | WorkerEvent;
+  { id: number; value: unknown } | { id: number; error: string } | WorkerEvent;

@@ -299,7 +299,7 @@ class FigureView<Setup, Result> implements ControllingView {
   async #runLatest(): Promise<void> {
     this.#isRunning = true;
     try {
-      for (let done: State<Setup> | undefined; done !== this.#state; ) {
+      for (let done: State<Setup> | undefined; done !== this.#state;) {
         done = this.#state;
         const trial = trialsOn(this.app.session);
         const result = await this.figure.run(trial, done.setup);

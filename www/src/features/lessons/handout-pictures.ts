@@ -13,7 +13,8 @@ type Playground = LitElement & { app?: App; playground: { ready: Promise<void> }
 
 /** It begins only once it is within the viewport. Its size gives legible text on paper. */
 const HIDDEN = 'position:fixed;top:0;left:0;width:900px;height:484px;opacity:0;pointer-events:none';
-const CONTROLS = '.btn, .knobs, .controls, .task-controls, .toolbar, .notice, .lag-note, .skipped-time';
+const CONTROLS =
+  '.btn, .knobs, .controls, .task-controls, .toolbar, .notice, .lag-note, .skipped-time';
 /** A picture is finished once it has stayed the same for this many frames. */
 const STILL_FRAMES = 2;
 /** One that never stands still is taken as it is after this many. */
@@ -26,7 +27,7 @@ async function copyOf({ renderRoot }: Playground, app: App): Promise<string[]> {
   const root = renderRoot as ShadowRoot;
   let pictures: string[] = [];
   await app.session.pull();
-  for (let frames = 0, still = 0; still < STILL_FRAMES && frames < FRAMES_MAX; ) {
+  for (let frames = 0, still = 0; still < STILL_FRAMES && frames < FRAMES_MAX;) {
     await nextFrame();
     if (app.run.fatal || app.ui.notice) throw new Error(`The handout has failed. ${app.ui.notice}`);
     if (root.querySelector('[aria-busy=true]')) continue;

@@ -44,7 +44,7 @@ export function piecesOf(busy: readonly Span[], top: number, bottom: number): Pi
   const short = new Set<object>();
   let perMs = 0;
   // With each silence that is cut short the others get more room, until none is too long.
-  for (let before = -1; before < short.size; ) {
+  for (let before = -1; before < short.size;) {
     before = short.size;
     const rest = all.filter((one) => !short.has(one)).reduce((sum, one) => sum + long(one), 0);
     perMs = (height - short.size * strip) / Math.max(rest, 1e-6);

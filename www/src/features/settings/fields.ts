@@ -13,10 +13,7 @@ const PARTITIONING = $defs.PartitioningForm.properties;
 
 /** A setting's place in a scenario's `config`. `detector` exists only in the form, and `away` in the script. */
 export type Path =
-  | keyof typeof CONFIG
-  | `partitioning.${keyof typeof PARTITIONING}`
-  | 'detector'
-  | 'away';
+  keyof typeof CONFIG | `partitioning.${keyof typeof PARTITIONING}` | 'detector' | 'away';
 /** The form's values as typed. An empty value stands for the engine's default. */
 export type Draft = Partial<Record<Path, string>>;
 

@@ -295,7 +295,7 @@ test.each([0, 330, 660])(
       const { run } = app;
       const { frame } = run;
       let frames = 0;
-      for (const end_ms = frame.now + 5000; frame.now < end_ms; ) {
+      for (const end_ms = frame.now + 5000; frame.now < end_ms;) {
         await tab.wait(engine.clock.rate / 5);
         const messages = Array.from({ length: frame.messages }, (_, i) => i);
         const isShown = (i: number): boolean =>

@@ -24,11 +24,7 @@ const BREAKS = {
 
 /** With `closed`, the page has left the ring, so there is nobody to tell. An `error` has its own notice. */
 export type HoldEnding =
-  | 'finished'
-  | 'closed'
-  | 'error'
-  | keyof typeof REFUSALS
-  | keyof typeof BREAKS;
+  'finished' | 'closed' | 'error' | keyof typeof REFUSALS | keyof typeof BREAKS;
 
 export function noticeOf(ending: HoldEnding): string {
   if (ending === 'finished' || ending === 'closed' || ending === 'error') return '';

@@ -88,7 +88,7 @@ export class Follower {
   }
 
   async #find(via?: readonly number[]): Promise<RecordedWrite> {
-    for (const end = performance.now() + SEARCH_MS; ; ) {
+    for (const end = performance.now() + SEARCH_MS; ;) {
       const { members, reports, faultAt, situation } = this.ring;
       // The story describes the ring as it is now.
       const since = Math.max(faultAt, situation?.actions.at(-1)?.from_ms ?? 0);

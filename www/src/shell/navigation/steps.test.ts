@@ -31,7 +31,7 @@ async function openPage() {
 }
 
 async function readOn(app: App): Promise<void> {
-  for (const { at } = app.guide; app.guide.at === at; ) await clickOn(app);
+  for (const { at } = app.guide; app.guide.at === at;) await clickOn(app);
 }
 
 const stateOf = ({ guide, run }: App) => [guide.at, guide.phase, run.frame.now, run.frame.digest];

@@ -36,7 +36,7 @@ export function layOut(g: Geometry, angles: readonly number[]): Point[] {
   const placed: Point[] = [];
   for (const angle of angles) {
     let at = polar(angle, first);
-    for (let radius = first; ; ) {
+    for (let radius = first; ;) {
       if (!touches(at, discs, g.disc + size + 6) && !touches(at, placed, 2.1 * size)) break;
       radius += (outside ? size : -size) / 2;
       if (!fits(radius, polar(angle, radius))) break;
