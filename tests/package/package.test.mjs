@@ -92,6 +92,15 @@ test('run accepts $schema, and exits 2 with advice above its memory limit', () =
   assert.match(limited(TOO_LARGE, '1G').stderr, /--max-memory: found 1G/);
 });
 
+test('on an older Node, the command exits 2 and names the version that it needs', () => {
+  const older =
+    'data:text/javascript,Object.defineProperty(process.versions,"node",{value:"24.1.0"})';
+  const args = ['--import', older, PROGRAM, '--help'];
+  const { status, stderr } = run(process.execPath, args, place, { ok: false });
+  assert.equal(status, 2);
+  assert.match(stderr, /Node 24\.1\.0 is not supported: use 26 or newer/);
+});
+
 const LINUX_ONLY = { skip: process.platform !== 'linux' && 'only Linux enforces ulimit -v' };
 
 test('run exits 2 with advice when address space is limited', LINUX_ONLY, () => {

@@ -1,7 +1,7 @@
 //! A client of W2: puts a value, waits, gets the same key, waits, and begins again.
 
 use rand::rngs::SmallRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 
 use crate::node::{Ask, Record};
 use crate::{KEYS, OPERATIONS, VIOLATIONS, count};

@@ -5,7 +5,7 @@ use std::collections::HashMap;
 use std::mem;
 
 use rand::rngs::SmallRng;
-use rand::{Rng, SeedableRng};
+use rand::{RngExt, SeedableRng};
 
 use crate::message::{Beat, Message};
 

@@ -1,7 +1,7 @@
 #!/usr/bin/env node
 /** The `dynamo-playground` command. To add a subcommand, write a file in this folder and a row. */
 
-import { version } from '../../../../package.json';
+import { engines, version } from '../../../../package.json';
 import { endWith } from '../ending.ts';
 import { BadFlag } from '../flags.ts';
 import { userShell } from '../shell.mjs';
@@ -141,7 +141,15 @@ ${rows.join('\n')}
 COMMAND --help lists the options of a command, and --version prints the release.`;
 }
 
+/** npm installs the package on an older Node too, with only a warning. */
+function demandNode(): void {
+  const required = Number(engines.node.replace('>=', ''));
+  if (Number.parseInt(process.versions.node, 10) >= required) return;
+  throw new BadFlag(`Node ${process.versions.node} is not supported: use ${required} or newer`);
+}
+
 async function main(args: string[]): Promise<void> {
+  demandNode();
   const isHelp = args.includes('--help') || args.includes('-h');
   const named = COMMANDS.find(({ name }) => name.split(' ').every((word, i) => args[i] === word));
   if (isHelp && !named) return console.log(overview());
