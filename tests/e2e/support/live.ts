@@ -23,7 +23,7 @@ export class Live {
     // The stress test, and the last release, have their main button in a narration.
     this.main = page.locator('.board-time .go, .narration .go');
     this.ann = page.getByRole('group', { name: 'Ann', exact: true });
-    this.pace = page.locator('.board-pace');
+    this.pace = page.locator('.board-pace > span');
     this.nodes = page.locator('[data-node]');
   }
 
