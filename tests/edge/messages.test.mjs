@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { WebSocket } from 'ws';
 import { bundleLan, bundleNode, bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
 import { inRoot } from '../../tools/lib/paths.mjs';
@@ -141,7 +141,7 @@ for (const [runtime, start] of Object.entries({ Node: node, workerd })) {
       const hellos = [{ me: 'x' }, { key }].map((hello) => JSON.stringify({ hello }));
       const first = fc.oneof(fc.constantFrom(...hellos), fc.oneof(badHello, roomMessage));
       const check = (one, others) => send(url, `/rooms/${code}`, [one, ...others]);
-      await fc.assert(fc.asyncProperty(first, fc.array(roomMessage), check), {
+      await fc.assert(fc.property(first, fc.array(roomMessage), check), {
         ...RUNS,
         numRuns: 3 * RUNS.numRuns,
         examples: [['{"hello":{"me":"x","key":null}}', []]],
@@ -157,7 +157,7 @@ for (const [runtime, start] of Object.entries({ Node: node, workerd })) {
       // The room responds at once only to the presenter's node.
       const path = `/rooms/${code}/ring?pass=${pass}`;
       const check = (sequence) => send(url, path, ...sequence);
-      await fc.assert(fc.asyncProperty(packetSequences(opening('W', 'K1')), check), RUNS);
+      await fc.assert(fc.property(packetSequences(opening('W', 'K1')), check), RUNS);
       bystander.say({ ping: true });
       await bystander.hears('pong');
       assert.equal(bystander.closed, null);
@@ -170,7 +170,7 @@ for (const [runtime, start] of Object.entries({ Node: node, workerd })) {
       // Fewer sockets than a node accepts from one address at once.
       const check = (sequence) => send(urls.node, `/rings/${RING}/socket`, ...sequence);
       await fc.assert(
-        fc.asyncProperty(packetSequences(opening('X', 'A', { n: 1, r: 1, w: 1 })), check),
+        fc.property(packetSequences(opening('X', 'A', { n: 1, r: 1, w: 1 })), check),
         RUNS,
       );
       assert.equal((await client.get('before')).text, 'kept');

@@ -1,5 +1,6 @@
 // Thousands of mutants cannot each wait for a whole property test, or for its shrinking.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
-fc.configureGlobal({ endOnFailure: true, interruptAfterTimeLimit: 400 });
+fc.configureGlobal({ endOnFailure: true });
+fc.installGlobalPlugin(fc.interruptAfterTimeLimit(400));

@@ -1,7 +1,7 @@
 // A removed node returns, and one replica does not take its data until some of those keys have been
 // deleted.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { direct } from './clients.mjs';
 import { NO_LIMITS } from './limits.mjs';
 import { delay } from './old-copies.mjs';

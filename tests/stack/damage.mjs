@@ -1,7 +1,7 @@
 // Damages journals anywhere, and checks that only the records in that place are lost.
 
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { addItem, deleteItems, direct } from './clients.mjs';
 import { RING } from './machines.mjs';

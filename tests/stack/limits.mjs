@@ -1,6 +1,6 @@
 // Small limits and bad disks for the swarm, and what must hold at them.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { importRecords } from '../../www/server/http/routes/import';
 import { PeerHost } from '../../www/shared/host/peerhost';

@@ -1,7 +1,7 @@
 // Old copies of deleted keys. One step stores keys, sets a copy of them aside, and deletes them. A
 // later step brings the copy back, after other steps and a delay.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { addItem, deleteItems, direct, withoutQuorum } from './clients.mjs';
 import { recordsOf } from './damage.mjs';
 import { isResponsive, opens, remove, serversOf } from './procedures.mjs';

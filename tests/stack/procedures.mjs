@@ -2,7 +2,7 @@
 // operator would, who believes what the commands say. Other steps add faults, and some procedures
 // have their own.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { importRecords } from '../../www/server/http/routes/import';
 import { addItem, direct } from './clients.mjs';

@@ -1,6 +1,6 @@
 // Runs one case: founds its ring, takes its steps, ends all faults, and checks the recovery.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { blockedHandover, checkBlockedHandover } from './blocked-handover.mjs';
 import { addItem, direct } from './clients.mjs';
 import { checkRecovery, keepAsking } from './health.mjs';
@@ -61,16 +61,22 @@ export const cases = fc.record(
 /** Runs the case of a seed. Returns `{ digest, counts }`, or `{ error, smallest }` if it fails. */
 export async function runSeed(seed, shrinks, generator = cases) {
   let result;
-  const property = fc.asyncProperty(generator, async (given) => {
+  const property = fc.property(generator, async (given) => {
     result = await runCase(given);
   });
-  const { failed, errorInstance, counterexample } = await fc.check(property, {
+  const keepFailure = () => ({
+    onAllRunsComplete({ failed, errorInstance, counterexample }) {
+      if (failed) result = { error: errorInstance.message, smallest: counterexample[0] };
+    },
+  });
+  await fc.assert(property, {
     seed,
     numRuns: 1,
-    unbiased: true,
     endOnFailure: !shrinks,
+    noDefaultPlugins: true,
+    plugins: [fc.unbiased(), keepFailure],
   });
-  return failed ? { error: errorInstance.message, smallest: counterexample[0] } : result;
+  return result;
 }
 
 /**

@@ -1,6 +1,6 @@
 // The settings that a user can choose for a real ring, as generators.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 
 const PLAIN = { noNullPrototype: true };
 /** Draws the first value, which is the default, half of the time. */

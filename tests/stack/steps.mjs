@@ -2,7 +2,7 @@
 // names a node is an index, taken modulo the number of machines, so that any steps can be dropped.
 // A step with `needsRecovery` is skipped in a ring that has turned `safe_recovery` off.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { Observer } from '../../www/shared/observer/observer';
 import { Channels } from '../../www/src/engine/peer/channels';

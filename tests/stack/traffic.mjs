@@ -1,6 +1,6 @@
 // Slow links and large values for the swarm, and what must hold of the bytes that a ring sends.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { addItem, direct } from './clients.mjs';
 import { awaitHealth } from './health.mjs';
 import { checkReplicas, namedKeys } from './limits.mjs';

@@ -1,7 +1,7 @@
 // Zones in the swarm for real rings: what a seed draws, the steps that strike a whole zone, and
 // what must hold at the end.
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { direct } from './clients.mjs';
 import { askHealth } from './health.mjs';
 import { discardRemoved, fill, remove } from './procedures.mjs';

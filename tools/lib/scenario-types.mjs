@@ -8,7 +8,11 @@ export const TYPES_FILE = inRoot('www/shared/generated/scenario.ts');
 
 export async function scenarioTypes() {
   const { compile } = await import('json-schema-to-typescript');
-  const schema = JSON.parse(readFileSync(inRoot('src/sim/scenario/schema.json'), 'utf8'));
+  const text = readFileSync(inRoot('src/sim/scenario/schema.json'), 'utf8');
+  // Null only marks an omitted field, whose description states the real default.
+  const schema = JSON.parse(text, (key, value) =>
+    key === 'default' ? (value ?? undefined) : value,
+  );
   return compile({ ...schema, title: 'Scenario' }, 'Scenario', {
     bannerComment: '// Generated from src/sim/scenario/schema.json by `npm run fix`. Do not edit.',
     // Lists stay lists instead of unions of tuples.

@@ -1,7 +1,7 @@
 /** The walker's commands. Each chooses among the controls that are visible, as a user does. */
 
 import type { Page } from '@playwright/test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { BLANK, POPUPS } from './checks';
 
 export interface Walk {

@@ -4,7 +4,7 @@
  */
 
 import { expect, test } from '@playwright/test';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { animations } from '../support/page';
 import { BLANK, Checks } from './checks';
 import { COMMANDS } from './moves';
@@ -39,7 +39,7 @@ for (let seed = first; seed <= last; seed++) {
       return page;
     };
     const commands = fc.commands(COMMANDS, { maxCommands: COMMANDS_MAX, size: 'max' });
-    const property = fc.asyncProperty(commands, async (drawn) => {
+    const property = fc.property(commands, async (drawn) => {
       const [page, fresh] = await Promise.all([open(120), open(500)]);
       const checks = new Checks(page, fresh);
       const [moves, seen] = [[] as string[], new Set<string>()];
@@ -72,9 +72,9 @@ for (let seed = first; seed <= last; seed++) {
     await fc.assert(property, {
       seed,
       numRuns: 1,
-      unbiased: true,
       endOnFailure: !shrinks,
-      includeErrorInReport: true,
+      noDefaultPlugins: true,
+      plugins: [fc.unbiased(), fc.defaultReporter({ includeErrorInReport: true })],
     });
   });
 }

@@ -3,7 +3,7 @@
 /**
  * A named claim, or a predicate that must hold at `until_ms`.
  */
-export type ClaimForm = ('fresh' | 'kept' | 'single' | 'writable' | 'linearizable') | PredicateForm;
+export type ClaimForm = 'fresh' | 'kept' | 'single' | 'writable' | 'linearizable' | PredicateForm;
 
 /**
  * A scenario: a ring's settings, a script of commands, and the expected results.
@@ -24,7 +24,7 @@ export interface Scenario {
   /**
    * The random seed. The same seed and script always produce the same run.
    */
-  seed?: (string | number) | null;
+  seed?: string | number | null;
   config?: ConfigForm;
   /**
    * Commands and expectations, in any order. Entries with the same time run in the order
@@ -69,7 +69,7 @@ export interface Scenario {
  * The ring's settings. Omitted settings take their defaults.
  */
 export interface ConfigForm {
-  nodes?: (number | NodeForm[]) | null;
+  nodes?: number | NodeForm[] | null;
   /**
    * N, the number of replicas of each key. Default: 3.
    */
@@ -711,7 +711,9 @@ export interface ClogForm {
 /**
  * `{}`.
  */
-export interface Nothing {}
+export interface Nothing {
+  [k: string]: never;
+}
 /**
  * Starts clients that send requests continuously. Clients × keys, summed over all workloads,
  * must not exceed 1,000,000.
@@ -956,7 +958,7 @@ export interface SiblingsForm {
   /**
    * The name of an operation, or `{ "last": "put" }` for the latest one of a kind.
    */
-  op?: (string | NewestForm) | null;
+  op?: string | NewestForm | null;
   count: number;
 }
 /**
@@ -1179,51 +1181,14 @@ export interface ChoiceForm {
    * 1 to 30 words
    */
   text: string;
-  when: PredicateForm1;
+  /**
+   * At the end of the step this holds for exactly one of the choices.
+   */
+  when: PredicateForm;
   /**
    * Why this choice is wrong. A reader who chose it sees this before `wrong`.
    */
   why?: string | null;
-}
-/**
- * A condition on the state of the run. Give exactly one field.
- */
-export interface PredicateForm1 {
-  /**
-   * True if all of these conditions hold.
-   */
-  all?: PredicateForm[] | null;
-  /**
-   * True if at least one of these conditions holds.
-   */
-  any?: PredicateForm[] | null;
-  /**
-   * True if this condition does not hold.
-   */
-  not?: PredicateForm | null;
-  outcome?: OutcomeForm | null;
-  value?: ValueForm | null;
-  siblings?: SiblingsForm | null;
-  hints?: HintsForm | null;
-  replicas?: ReplicasForm | null;
-  /**
-   * True if all replicas and membership views agree, and no hints remain.
-   */
-  converged?: Nothing | null;
-  members?: MembersForm | null;
-  suspects?: SuspectsForm | null;
-  keys?: KeysForm | null;
-  kept?: KeptForm | null;
-  linearizable?: LinearizableForm | null;
-  counter?: CounterForm | null;
-  latency?: LatencyForm | null;
-  invariants?: InvariantsForm | null;
-  /**
-   * The ring's status. "degraded": a member is down or cut off, or no enabled mechanism will
-   * repair what is outstanding. "recovering": views differ, or hints, transfers or repairs
-   * are outstanding. "healthy": nothing is.
-   */
-  status?: 'healthy' | 'degraded' | 'recovering' | null;
 }
 export interface TaskForm {
   /**

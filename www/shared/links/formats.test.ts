@@ -1,6 +1,6 @@
 /** The messages that share a link with packets, and the budget that they acknowledge. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { Budget } from './budget';
 import {
@@ -15,11 +15,11 @@ import {
 import { answerOf, isOfLife, isOlder, QUESTION } from './life';
 import { separates } from './partition';
 
-test('an envelope is read as it was written', () => {
+test('an envelope is read as it was written', async () => {
   const id = fc.nat(2 ** 32 - 1);
   const kind = fc.constantFrom('command' as const, 'result' as const);
   const envelope = fc.record({ kind, to: id, from: id, observer: id, body: fc.uint8Array() });
-  fc.assert(
+  await fc.assert(
     fc.property(envelope, (one) => {
       const bytes = encodeEnvelope(one);
       expect([isEnvelope(bytes), isEnvelope(bytes.subarray(0, 12))]).toEqual([true, false]);

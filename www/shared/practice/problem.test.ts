@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { compare, radixOf, readNumber } from '../exact-number.ts';
 import { Sim } from '../lab/test-support.ts';
@@ -45,7 +45,7 @@ function clockwise(tokens: { at: number; node: string }[], key: number, n: numbe
   ].slice(0, n);
 }
 
-test('the answer agrees with a walk over the ranks, in every notation', () => {
+test('the answer agrees with a walk over the ranks, in every notation', async () => {
   const property = fc.property(problems, ({ tokens, keys, notation, n, problem }) => {
     const answer = answerOf(Sim, problem);
     const text = (at: number) => notation(at).replace('-', '−');
@@ -64,10 +64,10 @@ test('the answer agrees with a walk over the ranks, in every notation', () => {
       start && `after ${text(start.at)}, up to and including ${text(tokens.at(-1)?.at ?? 0)}.`;
     expect(answer.join[0]).toContain(share ?? 'every position');
   });
-  fc.assert(property, { seed: 3, numRuns: 300 });
+  await fc.assert(property, { seed: 3, numRuns: 300 });
 });
 
-test('the ring that opens stores the keys where the answer says, before and after the join', () => {
+test('the ring that opens stores the keys where the answer says, before and after the join', async () => {
   const property = fc.property(problems, ({ n, problem }) => {
     const scenario = scenarioOfProblem(problem);
     const names = scenario.script?.flatMap(({ put }) => put?.as ?? []) ?? [];
@@ -79,10 +79,10 @@ test('the ring that opens stores the keys where the answer says, before and afte
     });
     expect(answerOf(Sim, problem).keys).toMatchObject(stored);
   });
-  fc.assert(property, { seed: 4, numRuns: 100 });
+  await fc.assert(property, { seed: 4, numRuns: 100 });
 });
 
-test('a number typed later gets a position in the right order, and a known one its own', () => {
+test('a number typed later gets a position in the right order, and a known one its own', async () => {
   const property = fc.property(
     problems,
     fc.array(rank, { maxLength: 3 }),
@@ -99,7 +99,7 @@ test('a number typed later gets a position in the right order, and a known one i
       expect(rising).toEqual([...new Set(rising)].sort((a, b) => a - b));
     },
   );
-  fc.assert(property, { seed: 5, numRuns: 500 });
+  await fc.assert(property, { seed: 5, numRuns: 500 });
 });
 
 test('a typed number that has no place is refused', () => {

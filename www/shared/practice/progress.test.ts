@@ -1,5 +1,5 @@
 import { readFileSync } from 'node:fs';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { csv } from '../csv.ts';
 import { Sim } from '../lab/test-support.ts';
@@ -122,7 +122,7 @@ test('merging keeps the best of both sides, and changes nothing the second time'
   expect(mergeProgress({ ...own, name: '', lab: null }, sample).lab).toBe(sample.lab);
 });
 
-test('a merge keeps every answer once, in order of time', () => {
+test('a merge keeps every answer once, in order of time', async () => {
   const attempt = (second: number): Attempt => ({
     ...(second % 2 ? right : wrong),
     at: new Date(second * 1000).toISOString(),
@@ -133,7 +133,7 @@ test('a merge keeps every answer once, in order of time', () => {
     const union = [...new Set([...own, ...other])].sort();
     expect(mergeProgress(withAnswers(own), withAnswers(other))).toEqual(withAnswers(union));
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 test('the class table marks first answers again, and keeps a name as text', () => {

@@ -1,6 +1,6 @@
 /** The stress test's own decisions, on made-up rings. tests/stack runs it on real nodes. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import type { ClientRequest } from '../observer/protocol';
 import { failuresOf, fateOf, figuresOf, replacementOf } from './checker';
@@ -78,9 +78,9 @@ test.each([
   expect(last && by ? [last.number, by.number] : []).toEqual(expected);
 });
 
-test('planned faults take turns, hit a minority, and fill the middle of equal cycles', () => {
+test('planned faults take turns, hit a minority, and fill the middle of equal cycles', async () => {
   const plans = [fc.integer({ min: 2, max: 9 }), fc.integer({ min: 1, max: 99 })] as const;
-  fc.assert(
+  await fc.assert(
     fc.property(...plans, fc.string(), (size, seconds, seed) => {
       const names = [...'ABCDEFGHI'].slice(0, size);
       const faults = planFaults(['kill', 'partition'], names, seconds * 1_000, seed);
@@ -105,7 +105,7 @@ test('every fault hits the key that is in use, and a partition has clients on bo
     fc.integer({ min: 1, max: 3 }),
     fc.nat(7),
   ] as const;
-  const property = fc.asyncProperty(...numbers, fc.string(), async (size, n, more, seed) => {
+  const property = fc.property(...numbers, fc.string(), async (size, n, more, seed) => {
     const names = [...'ABCDEFGHI'].slice(0, size);
     const withClients = names.slice(0, 2 + more);
     const replicasOf = (key: string) => {

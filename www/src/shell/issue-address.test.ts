@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { afterEach, beforeEach, expect, test, vi } from 'vitest';
 import { writeLink } from '../engine/link';
 import { issueAddress } from './issue-address';
@@ -44,10 +44,10 @@ test.each([
   expect(body).toContain(`    no route to [removed] ${PLACE}\n`);
 });
 
-test('any error gives a short address with its place, and no part of a secret', () => {
+test('any error gives a short address with its place, and no part of a secret', async () => {
   const unit = fc.constantFrom('x', ' ', '\n', '%', '語', '🛒', '\ud83d');
   const text = fc.tuple(fc.string({ unit }), fc.nat(400)).map(([one, n]) => one.repeat(n));
-  fc.assert(
+  await fc.assert(
     fc.property(text, fc.constantFrom(LINK, SECRET), text, (before, secret, after) => {
       const { address, body } = issue(`${before}${secret}${after} ${PLACE}`);
       expect(address.length).toBeLessThanOrEqual(2000);

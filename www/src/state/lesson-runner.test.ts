@@ -1,6 +1,6 @@
 /** A seeded property test of the lesson runner, on the real simulator. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import type { Step } from './content/format';
 import { LESSONS } from './content/lessons';
@@ -159,7 +159,7 @@ async function walk(scenario: ScenarioJson, moves: Move[]): Promise<void> {
 
 function checkWalks(scenario: ScenarioJson, numRuns: number): Promise<void> {
   const moves = fc.array(move, { maxLength: 100, size: 'max' });
-  const property = fc.asyncProperty(moves, (some) => walk(scenario, some));
+  const property = fc.property(moves, (some) => walk(scenario, some));
   return fc.assert(property, { numRuns, seed: 2007 });
 }
 

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { arrange, type Card } from './version-graph';
 
@@ -32,7 +32,7 @@ const GRAPHS: fc.Arbitrary<Card[]> = fc
     })),
   );
 
-test('in any graph, edges join the right cards, and nothing else touches a card', () => {
+test('in any graph, edges join the right cards, and nothing else touches a card', async () => {
   const property = fc.property(GRAPHS, (given) => {
     const { cards, edges, height } = arrange(given);
     const touching = (column: number, y: number, half: number): number[] =>
@@ -52,5 +52,5 @@ test('in any graph, edges join the right cards, and nothing else touches a card'
       expect(new Set(edge.map(({ column }, i) => column - i)).size).toBe(1);
     }
   });
-  fc.assert(property, { seed: 1, numRuns: 25 });
+  await fc.assert(property, { seed: 1, numRuns: 25 });
 });

@@ -137,7 +137,7 @@ function connect(thread: Worker): SearchWorker {
     for (const { reject } of waiting.splice(0)) reject(failure);
   };
   thread.on('message', (tally: string) => waiting.shift()?.resolve(tally));
-  thread.on('error', (error) => fail(error.message));
+  thread.on('error', (error: Error) => fail(error.message));
   thread.on('exit', (status) => fail(`it exited with status ${status}`));
   return (job) =>
     new Promise((resolve, reject) => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { problemOf } from '../problem.ts';
 import { parsePaste } from './parse.ts';
@@ -12,9 +12,11 @@ function readings(text: string, answers = {}): Sheet[] {
   return question.offers.flatMap(({ id }) => readings(text, { ...answers, [question.id]: id }));
 }
 
-test('a random ring, printed in any notation and layout, is read back', { timeout: 0 }, () => {
+test('a random ring, printed in any notation and layout, is read back', {
+  timeout: 0,
+}, async () => {
   let [runs, direct] = [0, 0];
-  fc.assert(
+  await fc.assert(
     fc.property(printedRing, (printed) => {
       const { result } = parsePaste(printed.text);
       const all = result ? [result] : readings(printed.text);
@@ -44,10 +46,10 @@ const STRAYS = [...'#$%&*?!~^/\\"\'`()[]{}<>+§€×°·…\u00a7\u2603\u{1f600}
 
 test('a stray character gives the same ring or a question, never another ring', {
   timeout: 0,
-}, () => {
+}, async () => {
   const numRuns = process.env.ALL_SEEDS ? 2000 : 400;
   const counts = { same: 0, asked: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(printedRing, fc.nat(), fc.constantFrom(...STRAYS), (printed, place, stray) => {
       const at = place % (printed.text.length + 1);
       const [before, after] = [printed.text.slice(0, at), printed.text.slice(at)];

@@ -1,6 +1,6 @@
 /** Prints random rings as handouts do. It shares no code with the parser. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import type { Sheet } from './sheet.ts';
 
 const superscript = (n: number) => [...`${n}`].map((digit) => '⁰¹²³⁴⁵⁶⁷⁸⁹'[Number(digit)]).join('');

@@ -1,6 +1,6 @@
 /** What every figure owes to links, lessons and classes. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { App } from '../../state/app';
 import { FIGURES } from '../../state/content/format';

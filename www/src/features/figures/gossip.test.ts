@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../state/content/lessons';
 import { FIGURE, SIZES } from './gossip';
@@ -74,7 +74,7 @@ test(
       expect(later.informed.slice(0, informed.length)).toEqual(informed);
       expect(/waits on its disk|cannot cross/.test(caption)).toBe(later.informed.length < 20);
     };
-    await fc.assert(fc.asyncProperty(fc.array(faults, { maxLength: 8 }), faults, check), {
+    await fc.assert(fc.property(fc.array(faults, { maxLength: 8 }), faults, check), {
       seed: 1,
       numRuns: process.env.ALL_SEEDS ? 50 : 15,
     });

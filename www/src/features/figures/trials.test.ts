@@ -2,7 +2,7 @@
 
 // @ts-expect-error The page has no types for Node, on which this test runs.
 import { createHash } from 'node:crypto';
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../state/content/lessons';
 import { SHOP, withPlacement } from '../../state/shop/scenario';
@@ -67,10 +67,10 @@ test('the overlap figure counts each pair of quorums once', async () => {
   expect(caption).toContain('tried 3 of 16 pairs, and 1 missed');
 });
 
-test('a quorum keeps its size, and has distinct candidates, whatever is clicked', () => {
+test('a quorum keeps its size, and has distinct candidates, whatever is clicked', async () => {
   const candidates = ['A', 'B', 'D'];
   const [picks, node] = [fc.shuffledSubarray(['A', 'B', 'C', 'D']), fc.constantFrom(...candidates)];
-  fc.assert(
+  await fc.assert(
     fc.property(picks, fc.integer({ min: 1, max: 3 }), node, (earlier, size, clicked) => {
       const before = resized(earlier, candidates, size);
       const after = toggled(before, candidates, clicked);
@@ -131,7 +131,7 @@ test('every clock is its context’s maximum, with the coordinator’s next coun
     expect(result.latest).toEqual(stored.map(({ name }) => name));
     expect(isReached).toBe(stored.length > 1);
   };
-  await fc.assert(fc.asyncProperty(fc.array(move, { minLength: 3, maxLength: 6 }), check), {
+  await fc.assert(fc.property(fc.array(move, { minLength: 3, maxLength: 6 }), check), {
     seed: 1,
     numRuns: 30,
   });
@@ -170,7 +170,7 @@ test('a key belongs to the next node clockwise, and a join moves keys only to th
     );
   };
   const key = fc.string({ unit: 'grapheme', minLength: 1, maxLength: 10 });
-  await fc.assert(fc.asyncProperty(key, place, check), { seed: 1, numRuns: 25 });
+  await fc.assert(fc.property(key, place, check), { seed: 1, numRuns: 25 });
 });
 
 test('more tokens even out the shares', async () => {

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { expect, test, vi } from 'vitest';
 import type { Subject } from '../../state/content/subject';
 import { type Destination, toLesson } from '../../state/place';
@@ -36,27 +36,24 @@ test('a place opens as in a new tab, and later as it was left, whatever came bet
     acts: fc.boolean(),
     reloads: fc.boolean(),
   });
-  const property = fc.asyncProperty(
-    fc.array(move, { minLength: 8, maxLength: 10 }),
-    async (moves) => {
-      let tab = await openTab();
-      const left = new Map(atFirst);
-      for (const [i, { subject, acts, reloads }] of moves.entries()) {
-        await tab.go({ subject, layout: subject.kind === 'six-nodes' ? 'explore' : undefined });
-        expect(tab.shown()).toEqual(left.get(subject));
-        const { guide, actions, ui } = tab.app;
-        if (acts) {
-          ui.asked.note = i;
-          if (guide.isLesson) await (guide.at < 1 && clickOn(tab.app));
-          else await actions.command({ put: { key: 'k', value: `v${i}`, via: 'A' } });
-          if (subject === SHOP) ui.showView('merkle');
-        }
-        left.set(subject, tab.shown());
-        if (reloads) tab = await tab.reload();
-        expect(tab.shown()).toEqual(left.get(subject));
+  const property = fc.property(fc.array(move, { minLength: 8, maxLength: 10 }), async (moves) => {
+    let tab = await openTab();
+    const left = new Map(atFirst);
+    for (const [i, { subject, acts, reloads }] of moves.entries()) {
+      await tab.go({ subject, layout: subject.kind === 'six-nodes' ? 'explore' : undefined });
+      expect(tab.shown()).toEqual(left.get(subject));
+      const { guide, actions, ui } = tab.app;
+      if (acts) {
+        ui.asked.note = i;
+        if (guide.isLesson) await (guide.at < 1 && clickOn(tab.app));
+        else await actions.command({ put: { key: 'k', value: `v${i}`, via: 'A' } });
+        if (subject === SHOP) ui.showView('merkle');
       }
-    },
-  );
+      left.set(subject, tab.shown());
+      if (reloads) tab = await tab.reload();
+      expect(tab.shown()).toEqual(left.get(subject));
+    }
+  });
   await fc.assert(property, { numRuns: 8, seed: 93 });
 }, 120_000);
 

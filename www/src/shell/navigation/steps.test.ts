@@ -1,6 +1,6 @@
 /** A lesson's steps: their addresses, jumps between them, and what those earn. */
 
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { courseOf } from '../../features/course/lessons';
 import { coreSummary, revise } from '../../features/course/revision';

@@ -1,4 +1,4 @@
-import fc from 'fast-check';
+import * as fc from 'fast-check';
 import { beforeEach, expect, test, vi } from 'vitest';
 import { mergeProgress, readProgress, writeProgress } from '../../../shared/practice/progress';
 import { LATER_STEPS_KEY, LESSONS_KEY } from '../content/storage-keys';
@@ -23,7 +23,7 @@ test('progress keeps the furthest step of each lesson, with the latest lesson la
   expect(localStorage.getItem('dynamo-playground.later-steps')).toBe('{"A":[6]}');
 });
 
-test('steps count in any order, also when the files of two browsers are merged', () => {
+test('steps count in any order, also when the files of two browsers are merged', async () => {
   const fileAfter = (steps: number[]) => {
     for (const key of [LESSONS_KEY, LATER_STEPS_KEY]) localStorage.removeItem(key);
     for (const step of steps) keepDone('A', step);
@@ -42,7 +42,7 @@ test('steps count in any order, also when the files of two browsers are merged',
     const inOrder = taken.filter((step, i) => step === i + 1).length;
     expect([lessons.A, laterSteps?.A?.sort() ?? []]).toEqual([inOrder, taken.slice(inOrder)]);
   });
-  fc.assert(property, { seed: 1 });
+  await fc.assert(property, { seed: 1 });
 });
 
 test.each(['null', '7', '{'])('stored progress of %s counts as none', (text) => {
