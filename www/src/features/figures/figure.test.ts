@@ -47,7 +47,7 @@ test.each(QUICK)(
     const { stages } = await load(id);
     for (const [stage, { start }] of stages.entries()) {
       const own = await open(id, { stage, setup: start });
-      for (const choice of fc.sample(fc.noBias(fc.nat()), { seed: stage, numRuns: 6 })) {
+      for (const choice of await fc.sample(fc.noBias(fc.nat()), { seed: stage, numRuns: 6 })) {
         // Neither the menu of stages nor Show me.
         const controls = controlsOf(await own.render()).slice(stages.length, -1);
         controls[choice % controls.length]?.(choice >> 8);

@@ -44,7 +44,7 @@ test.each(LESSONS)(
     await go(toLesson(number));
     const read = [stateOf(app)];
     while (!app.guide.isLast) read.push(await readOn(app).then(() => stateOf(app)));
-    const [first = 0, ...others] = fc.sample(fc.noBias(fc.nat(steps - 1)), {
+    const [first = 0, ...others] = await fc.sample(fc.noBias(fc.nat(steps - 1)), {
       seed: number,
       numRuns: 6,
     });
