@@ -36,8 +36,10 @@ function isFresh(omitDev) {
   if (!existsSync(installed)) return false;
   const there = packagesOf(installed);
   return Object.entries(packagesOf(inRoot('package-lock.json'))).every(
-    ([path, { version, optional, dev }]) =>
+    ([path, { version, optional, dev, extraneous }]) =>
       path === '' ||
+      // npm can list an optional peer in the lock file, and never install it.
+      extraneous ||
       (omitDev && dev) ||
       (there[path] ? there[path].version === version : optional === true),
   );

@@ -10,6 +10,13 @@ const INPUT = /^(Scenario|Codec)$|(Form|Options)$/;
 const nameOf = (node) =>
   (node.id ?? node.declarations?.[0].id ?? node.key)?.name ?? node.key?.value;
 const isWord = (type) => type.type === 'TSLiteralType';
+/** Parentheses within a union change nothing. */
+const variantsOf = (type) =>
+  type.type === 'TSParenthesizedType'
+    ? variantsOf(type.typeAnnotation)
+    : type.type === 'TSUnionType'
+      ? type.types.flatMap(variantsOf)
+      : [type];
 
 /** Returns the facts about one declaration of `source`. */
 function factsOf(declaration, source) {
@@ -56,7 +63,7 @@ function factsOf(declaration, source) {
     else if (node.type === 'TSArrayType') yield* facts(`${path}[]`, node.elementType);
     else if (node.type === 'TSIntersectionType')
       for (const one of node.types) yield* facts(path, one);
-    else yield* union(path, node.types ?? [node]);
+    else yield* union(path, variantsOf(node));
   }
 
   return [...facts(nameOf(declaration), declaration)];
