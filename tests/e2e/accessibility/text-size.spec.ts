@@ -31,7 +31,7 @@ for (const query of ['layout=learn', 'lesson=7&screen=2', 'scenario=story&layout
   });
 }
 
-for (const query of ['layout=learn', 'live']) {
+for (const query of ['layout=learn', 'live=shop']) {
   test(`on a phone, the parts of the header of ?${query} do not overlap`, async ({ page }) => {
     await page.setViewportSize(PHONE);
     await page.goto(`/?${query}`);

@@ -128,6 +128,7 @@ for (const nodes of [6, 12, 48]) {
         `document.querySelector('dynamo-playground').playground.load(${scenario})`,
       );
       const gossip = new Gossip(page);
+      await gossip.press('Inspector');
       await gossip.press('Follow gossip');
       await page.setViewportSize(viewport);
       await gossip.stepTo(/^All \d+ heard/);

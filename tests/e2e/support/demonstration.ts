@@ -22,7 +22,7 @@ export class Teacher {
 
   async choose(): Promise<void> {
     await this.page.getByRole('button', { name: /^Course:/ }).click();
-    await this.page.getByRole('button', { name: /^Run the demonstration:/ }).click();
+    await this.page.getByRole('button', { name: /^Run the demonstration \d+ min/ }).click();
     await expect(this.page).toHaveURL(/\?demonstration$/, SLOW);
     this.presses = 0;
   }

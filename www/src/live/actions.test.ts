@@ -35,7 +35,7 @@ test('each member’s state, suspects and side reach the observer', () => {
       state: report?.node ? 'up' : report ? 'killed' : 'unknown',
       observed: { report: report && { partitionSerial: 0, ...report }, isSilent: !report },
     }));
-    return observeMembers(observer, all, () => true, true);
+    return observeMembers(observer, performance.now(), all, () => true, true);
   };
   const process = { ...running(), runtime: 'process' };
   observe(running(), running(), running(), running(), process);

@@ -435,17 +435,18 @@ export class LiveRing extends Emitter<'reported'> {
       this.#view = view;
     }
     const isPolled = (node: number) => this.#wantsReports(node);
-    const change = observeMembers(observer, this.members, isPolled, Boolean(this.link?.via));
+    const now = performance.now();
+    const change = observeMembers(observer, now, this.members, isPolled, Boolean(this.link?.via));
     if (!change) return null;
     this.faults = observer.faultHistory();
     this.outcomes.onFaults(change);
     if (change.has_departure && this.replay.news?.kind === 'join') this.replay.news = null;
-    if (change.begins_fault) this.#endReplay(change.victims);
+    if (change.begins_fault) this.#endReplay(now, change.victims);
     return change;
   }
 
-  #endReplay(victims: readonly string[]): void {
-    this.replay.end();
+  #endReplay(faultAt: number, victims: readonly string[]): void {
+    this.replay.end(faultAt);
     const [op] = this.client.requests;
     const via = op?.outcome === 'ok' ? this.member(op.via ?? '') : undefined;
     const isRecent = op && performance.now() < op.started_ms + EVENTS_KNOWN_MS;

@@ -39,13 +39,11 @@ export function search(groups: readonly Group[], query: string): Group[] {
   return isAbbreviation ? exact : having((text, word) => text.includes(word.replace(/s$/, '')));
 }
 
-/** A compact entry shows its description only as a tooltip and in its accessible name. */
+/** A compact entry shows its description only as a tooltip, which screen readers read too. */
 export function entryButton(entry: Entry, isCompact = false): TemplateResult {
   const { name, about, status, isDone, isCurrent, open } = entry;
   const done = html`${sign('ok')}<span class="unseen">done</span>`;
-  const label = [`${name}: ${about}`, isDone ? 'done' : status].filter(Boolean).join(', ');
   return html`<button class="offer" aria-current=${isCurrent ? 'true' : nothing}
-    aria-label=${isCompact ? label : nothing}
     title=${isCompact && about ? about : nothing} @click=${open}><b>${name}</b>
     ${about && !isCompact ? html`<span>${about}</span>` : nothing}
     ${isDone || status ? html`<small>${isDone ? done : status}</small>` : nothing}</button>`;

@@ -118,12 +118,10 @@ function sizeCaption({ spread, usual }: Gossip): TemplateResult {
 function exchangeControls({ setup: { pairs }, change }: Shown): TemplateResult {
   const meet = (pair: Pair) =>
     action(
-      html`${tag(pair.charAt(0))} ⇄ ${tag(pair.charAt(1))}`,
+      html`${tag(pair.charAt(0))} <span aria-hidden="true">⇄</span><span class="unseen">gossips with</span>
+        ${tag(pair.charAt(1))}`,
       () => change({ pairs: [...pairs, pair] }),
-      {
-        label: `${pair[0]} gossips with ${pair[1]}`,
-        isDisabled: pairs.length >= EXCHANGES_MAX,
-      },
+      { isDisabled: pairs.length >= EXCHANGES_MAX },
     );
   return html`${PAIRS.map(meet)}
     ${action('Start again', () => change({ pairs: [] }), { isDisabled: pairs.length === 0 })}`;

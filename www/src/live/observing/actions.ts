@@ -19,6 +19,7 @@ function rowOf(member: Member, isPolled: boolean): number[] {
 /** Returns null if nothing is new. Without a server, all members run in this browser. */
 export function observeMembers(
   observer: RingObserver,
+  now: number,
   members: readonly Member[],
   isPolled: (node: number) => boolean,
   hasServer: boolean,
@@ -27,5 +28,5 @@ export function observeMembers(
   const rows = new Float64Array(members.flatMap((member) => rowOf(member, isPolled(member.id))));
   const [one = [], other = []] = partitionOf(members)?.sides ?? [];
   const sides = [new Uint32Array(one), new Uint32Array(other)] as const;
-  return observer.onMembers(performance.now(), names, rows, ...sides, hasServer);
+  return observer.onMembers(now, names, rows, ...sides, hasServer);
 }

@@ -67,7 +67,7 @@ test('a paused replay keeps its message in flight, until it continues or a fault
     expect(replay.flights(replay.pausedAt ?? NaN)).toMatchObject([{ from: A, to: B }]);
     expect(replay.requests[0]?.outcome).toBe('pending');
 
-    if (goOn === 'fault') replay.end();
+    if (goOn === 'fault') replay.end(performance.now());
     else {
       replay.setPaused(false);
       await vi.advanceTimersByTimeAsync(FLIGHT_MS / 2 - 1);
@@ -76,6 +76,17 @@ test('a paused replay keeps its message in flight, until it continues or a fault
     await vi.advanceTimersByTimeAsync(3 * FLIGHT_MS);
     expect([replay.requests[0]?.outcome, replay.isRunning]).toEqual(['ok', false]);
   }
+});
+
+test('a request that a fault cuts short is dated before it, however late the replay is told', async () => {
+  const { replay } = replayOf();
+  replay.add(steps(A, [request(), send(B), receive(B), RESPONSE]));
+  await vi.advanceTimersByTimeAsync(SETTLE_MS);
+  const faultAt = performance.now();
+  await vi.advanceTimersByTimeAsync(20);
+  replay.end(faultAt);
+  expect(replay.interrupted?.outcome).toBe('ok');
+  expect(replay.interrupted?.shownAt).toBeLessThanOrEqual(faultAt);
 });
 
 test.each(['end', 'skipTo'] as const)(
@@ -89,7 +100,8 @@ test.each(['end', 'skipTo'] as const)(
         replay.add(steps(A, details, { exchange }));
       }
       await vi.advanceTimersByTimeAsync(ms);
-      replay[how]('cart');
+      if (how === 'end') replay.end(performance.now());
+      else replay.skipTo('cart');
       expect(inFlight(), `${ms} ms`).toEqual([]);
       await vi.advanceTimersByTimeAsync(10 * FLIGHT_MS);
       const shown = replay.requests.map(({ exchange, outcome }) => `${exchange}: ${outcome}`);

@@ -210,9 +210,9 @@ export class Replay {
     this.#chosen = { key, at: performance.now() };
   }
 
-  /** Call it when a fault begins, so that no node is seen to act after its death. */
-  end(): void {
-    this.endedAt = performance.now();
+  /** Call it with the time of a new fault, so that no node is seen to act after its death. */
+  end(faultAt: number): void {
+    this.endedAt = faultAt;
     this.interrupted = undefined;
     this.interruptedHandoff = undefined;
     this.#skipAll();
