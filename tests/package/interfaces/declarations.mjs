@@ -92,7 +92,13 @@ export function declarationFacts(sources, entries) {
         reached.add(word);
     }
   }
-  return [...facts, ...acceptedBases(facts)];
+  return withAcceptedBases(facts);
+}
+
+/** Repeats, because a base can have a base. */
+function withAcceptedBases(facts) {
+  const added = [...new Set(acceptedBases(facts)).difference(new Set(facts))];
+  return added.length > 0 ? withAcceptedBases([...facts, ...added]) : facts;
 }
 
 /** A parameter also accepts the base of its type, if the type adds only optional members. */
