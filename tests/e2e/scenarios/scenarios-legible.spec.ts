@@ -85,8 +85,8 @@ for (const [index, { guide }] of LESSONS.entries()) {
     const table = page.getByRole('table', { name: 'Who stores what' });
     await expect(table).toBeHidden();
     await unsure.click();
-    // Lesson 10 is about membership, and has no key.
-    await expect(table).toBeVisible({ visible: number !== 10 });
+    // Lesson 4 asks about its charts. Lesson 10 is about membership, and has no key.
+    await expect(table).toBeVisible({ visible: ![4, 10].includes(number) });
     await expect(next).toHaveAttribute('aria-disabled', 'false');
     for (const size of [LAPTOP, PHONE]) {
       await page.setViewportSize(size);
