@@ -4,7 +4,7 @@ import { expect, test } from '@playwright/test';
 import { ACTS, send } from '../support/acts';
 import { clicks } from '../support/clicks';
 import { animations, Playground } from '../support/page';
-import { lessonNumber, questionOf, Reader } from '../support/reader';
+import { lessonNumber, questionOf, Reader, topicOf } from '../support/reader';
 
 const HASHING = lessonNumber(1);
 const SLOPPY = lessonNumber(2);
@@ -84,7 +84,7 @@ test('lesson 6: a wrong attempt gets feedback, and progress survives a reload', 
   await lesson.told('Done.');
   await ring.button('Close').click();
   await ring.button(/^Course/).click();
-  const row = page.getByRole('dialog').getByRole('button', { name: CLOCKS.title });
+  const row = page.getByRole('dialog').getByRole('button', { name: topicOf(CLOCKS.title) });
   await expect(row).toContainText(`step 8 of ${CLOCKS.guide.length}`);
 });
 

@@ -85,8 +85,8 @@ for (const [index, { guide }] of LESSONS.entries()) {
     const table = page.getByRole('table', { name: 'Who stores what' });
     await expect(table).toBeHidden();
     await unsure.click();
-    // Lesson 4 asks about its charts. Lesson 10 is about membership, and has no key.
-    await expect(table).toBeVisible({ visible: ![4, 10].includes(number) });
+    // Lessons 4 and 12 ask about their charts. Lessons 9 and 10 are about membership, and name no key.
+    await expect(table).toBeVisible({ visible: ![4, 9, 10, 12].includes(number) });
     await expect(next).toHaveAttribute('aria-disabled', 'false');
     for (const size of [LAPTOP, PHONE]) {
       await page.setViewportSize(size);

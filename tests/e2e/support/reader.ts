@@ -52,6 +52,9 @@ export const answersOf = (file: string): Record<string, number> =>
 /** In such a step Page Down first goes through the figure's examples, as `clicker.spec.ts` tests. */
 const hasFigure = (step?: Step): boolean => FIGURES.includes(step?.look?.view);
 
+/** The course names a lesson by its number and the part of its title before the colon. */
+export const topicOf = (title: string): RegExp => RegExp(`^\\d+\\. ${title.split(': ')[0]}`);
+
 export class Reader {
   readonly page: Page;
   readonly ring: Playground;
@@ -79,7 +82,10 @@ export class Reader {
   async choose(title: string): Promise<void> {
     const { page, ring } = this;
     await ring.button(/^Course/).click();
-    await page.getByRole('dialog').getByRole('button', { name: title }).click();
+    await page
+      .getByRole('dialog')
+      .getByRole('button', { name: topicOf(title) })
+      .click();
     await expect(page.getByRole('dialog')).toHaveCount(0);
     await expect(this.panel).toContainText('Step 1 of');
   }
