@@ -11,7 +11,7 @@ import { animations, face, Playground, preferExplore } from '../support/page';
 import { lessonNumber } from '../support/reader';
 import { shownText } from '../support/text';
 
-const LESSON = /dies at checkout/;
+const LESSON = /^2\. Sloppy quorum/;
 /** A class begins with several pages at once, and a small machine takes its time. */
 const soon = { timeout: 60_000 };
 const PHONE = { viewport: { width: 390, height: 844 } };
@@ -261,7 +261,7 @@ test('a phone votes, plays the wall’s run, and returns', phones, async ({ page
   // The wall goes on to another lesson: another ring, and another run.
   await page.keyboard.press('q');
   await page.getByRole('button', { name: 'Lessons', exact: true }).click();
-  await page.getByRole('button', { name: /recovered node catch up/ }).click();
+  await page.getByRole('button', { name: /^3\. Hinted handoff/ }).click();
   const title = async () => JSON.parse(await face(first, (it) => it.scenario())).title;
   await expect.poll(title, soon).toContain('recovered node catch up');
   await agree([page, first]);
