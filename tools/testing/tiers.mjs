@@ -120,6 +120,7 @@ export const TIERS = {
       spec('lessons/class', 'a phone votes'),
       spec('lessons/class', 'follows a figure'),
       spec('lessons/class', 'three screens'),
+      spec('lessons/class', 'one real ring'),
       spec('lessons/class-demonstration', 'a clicker puts'),
       spec('lessons/class-demonstration', 'a class of release'),
       spec('lessons/course', 'Continue resumes the step'),

@@ -56,7 +56,7 @@ export class Stage {
   get cartVersions(): Version[] | undefined {
     const { run, reports } = this.live;
     return reports && run.snap?.key?.key === CART
-      ? this.#copies(reports, CART, false).newest
+      ? this.#picture?.masked(this.#copies(reports, CART, false).newest)
       : undefined;
   }
 

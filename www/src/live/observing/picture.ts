@@ -192,7 +192,7 @@ export class Picture {
     });
     const holders = copies.copies.flatMap(({ node: id, hint_for, versions }): Holder[] => {
       const hint = hint_for !== null && { hint_for: this.#index(hint_for) };
-      const holder = { ...hint, versions: this.#masked(versions) };
+      const holder = { ...hint, versions: this.masked(versions) };
       const kind = hint ? 'hint' : 'replica';
       return this.#indices([id]).map((node) => ({
         ...holder,
@@ -201,12 +201,13 @@ export class Picture {
         state: this.#stateOf(node),
       }));
     });
-    const alive = this.#masked(copies.newest);
+    const alive = this.masked(copies.newest);
     const position = keyHash(key);
     return { key: mask(key), position, angle, partition, walk, alive, holders, superseded: [] };
   }
 
-  #masked(versions: readonly Version[]): Version[] {
+  /** Hides what a class's participants have typed, as the presenter has chosen. */
+  masked(versions: readonly Version[]): Version[] {
     return versions.map((it) =>
       typeof it.value === 'string' ? { ...it, value: this.#sources.mask(it.value) } : it,
     );
@@ -239,7 +240,7 @@ export class Picture {
       latency_ms,
       error: request.error ?? undefined,
       got: answers.length,
-      versions: this.#masked(request.versions),
+      versions: this.masked(request.versions),
       made: made ?? undefined,
       stale: (is_stale && outcome === 'ok') || undefined,
     };
