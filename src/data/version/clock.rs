@@ -69,8 +69,8 @@ impl Entry {
 #[derive(Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Clock(pub(super) SmallVec<Entry, 3>);
 
+// Not derived, so that `clone_from` reuses a clock's allocation.
 impl Clone for Clock {
-    /// As bytes; what is derived goes entry by entry.
     fn clone(&self) -> Clock {
         Clock(SmallVec::from(self.0.as_slice()))
     }
