@@ -42,7 +42,9 @@ for (const commit of ['f505fc1', '31ccc51']) {
 
 test('an import can be repeated in any encoding, and exports as it was', async (t) => {
   const client = await emptyNode(t);
-  assert.match((await ring(client, ['import', SAMPLE_FILE])).stderr, /6 keys: 8 versions written/);
+  // The sample also has a tombstone, which is neither written nor present.
+  const { stderr } = await ring(client, ['import', SAMPLE_FILE]);
+  assert.match(stderr, /6 keys: 8 versions written, 0 versions already present/);
   const windows = `\ufeff${SAMPLE.replaceAll('\n', '\r\n')}`;
   for (const input of [
     SAMPLE + SAMPLE,

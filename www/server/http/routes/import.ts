@@ -153,7 +153,7 @@ async function importRecord(job: Job, { key, versions }: KeyRecord, index: numbe
   const read = values.length > 0 ? succeeded(key, await node.get(key, how)) : null;
   const stored = read?.versions ?? [];
   const missing = without(values, stored);
-  result.unchanged += versions.length - missing.length;
+  result.unchanged += values.length - missing.length;
   if (!keepsSiblings && missing.length > 0 && stored.length + missing.length > 1) {
     result.refused.push({ index, missing: missing.length, reason: NOT_DOTTED });
     return;
