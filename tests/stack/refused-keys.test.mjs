@@ -29,6 +29,13 @@ const fill = (world, machine, all) =>
   );
 const named = (machine) => machine.status().refused_keys.map(({ key }) => key);
 
+/** Returns the values of a key in an export, sorted. */
+async function exported(world, machine, key) {
+  const records = await exportThrough(world, machine);
+  const { versions } = records.find((one) => Buffer.from(one.key).equals(bytesOf(key)));
+  return versions.map(({ value }) => Buffer.from(value).toString()).sort();
+}
+
 /** Reads all replicas, and replaces what they have with `value`. Returns the values it has read. */
 async function merge(world, machine, key, r, value = 'merged') {
   const [{ values, context }] = await send(world, [[machine, { kind: 'get', key, r }]]);
@@ -117,6 +124,8 @@ describe.each(['dotted', 'vector-clock'])('under %s', (versioning) => {
         const isAstray = (key) => !placesOf(world, key)[0].includes(holder);
         expect(Object.keys(world.limits.stateOf(holder).keys).filter(isAstray)).toEqual(['photo']);
         expect(named(holder)).toEqual(['photo']);
+        const authors = (await exported(world, stayer, 'photo')).map(([letter]) => letter);
+        expect(authors).toEqual(replicas.map(({ name }) => name).sort());
 
         const seen = [...(await merge(world, stayer, 'photo', 2))];
         seen.push(...(await merge(world, stayer, 'photo', 2)));
@@ -150,6 +159,7 @@ test('refused hints stay, hold up no others, and arrive in parts after merges', 
     await world.scheduler.pass(10_000);
     expect(a.status()).toMatchObject({ hints: full.length, has_more_refused_keys: true });
     expect(named(b).sort()).toEqual(full.toSorted());
+    expect(await exported(world, b, full[0])).toEqual([...'1234']);
 
     const seen = [];
     for (let i = 0; i < 3; i++) seen.push(...(await merge(world, a, full[0], 1)));
@@ -176,8 +186,7 @@ test('an export has all versions of a key whose hints together exceed a message'
     }
     for (const one of replicas) one.start();
     await world.scheduler.pass(20_000);
-    const records = await exportThrough(world, replicas[0]);
-    const photo = records.find(({ key }) => Buffer.from(key).equals(bytesOf('photo')));
-    expect(photo.versions.map(({ value }) => value.length)).toEqual([700_000, 700_000]);
+    const values = await exported(world, replicas[0], 'photo');
+    expect(values.map(({ length }) => length)).toEqual([700_000, 700_000]);
   });
 });
