@@ -44,7 +44,7 @@ function run(t, programs, { code = PROVISION_RUST, platform = 'darwin', path = [
   };
   for (const [name, text] of REMOTE) write(`remote/${name}`, `#!/bin/sh\n${text}`);
   for (const [name, text] of Object.entries(programs)) write(name, `#!/bin/sh\n${text}`);
-  for (const name of ['tools/lib', 'tools/provision', 'rust-toolchain.toml']) {
+  for (const name of ['tools/lib', 'tools/provision', 'package.json', 'rust-toolchain.toml']) {
     for (const file of filesUnder(name)) write(file, readFileSync(inRoot(file)));
   }
   mkdirSync(join(home, 'bin'), { recursive: true });

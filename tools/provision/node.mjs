@@ -1,8 +1,12 @@
 // @ts-check
 // Node itself. Imported before anything else, so it keeps to what old versions understand.
 
-/** `engines` in package.json states the same major version. */
-const REQUIRED = 26;
+import { readFileSync } from 'node:fs';
+
+const { engines } = JSON.parse(
+  readFileSync(new URL('../../package.json', import.meta.url), 'utf8'),
+);
+const REQUIRED = Number(engines.node.replace('>=', ''));
 
 /**
  * @param {string} version
