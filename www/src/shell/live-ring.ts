@@ -3,6 +3,7 @@
 import type { LitElement } from 'lit';
 import { classCodeOf, type RingLink } from '../engine/link';
 import { GossipScreen, styles as gossipStyles } from '../features/gossip/screen';
+import { classRing } from '../features/live/class-ring';
 import { LivePage } from '../features/live/page';
 import { WindowPage } from '../features/live/window-page';
 import type { Visit } from '../live/hosting/tab-nodes';
@@ -49,7 +50,7 @@ export function openRing(
   const ready = ring.ready.then(async () => {
     if (link && code) {
       const { enter } = await import('../features/classroom/ring');
-      ring.joinClass(await enter(page.forClass(), link, code, host.shadowRoot));
+      ring.joinClass(await enter(classRing(ring, page.commands), link, code, host.shadowRoot));
     }
     ring.ui.emit('opened');
     // For whoever embeds the page: what to call this tab is theirs to say.
