@@ -40,6 +40,14 @@ const NARROW_PX = 116;
 const CROWDED_PX = 210;
 /** So many pixels to the left are a card that somebody may not know of. */
 const OLDER_PX = 12;
+/** A longer value wraps anywhere, because an element for each item would slow the page down. */
+const LIST_CHARS_MAX = 200;
+
+/** Lets a list such as `milk,eggs,tea` wrap between its items, without changing its text. */
+const wrappingAtCommas = (value: unknown): unknown =>
+  typeof value === 'string' && value.length <= LIST_CHARS_MAX
+    ? value.split(/(?<=,)(?=\S)/).map((item) => html`${item}<wbr />`)
+    : value;
 
 class Versions implements View {
   #app: Deps;
@@ -209,9 +217,8 @@ class Versions implements View {
     const subject =
       op && !isOfWorkload(op) ? ({ tab: 'op', op } as const) : ({ tab: 'key' } as const);
     const show = () => this.#app.ui.select({ ...subject, key: this.#key });
-    // A list of items may wrap after each comma.
     const isCart = isShop(this.#app.run) && typeof version.value === 'string' && version.value;
-    const items = isCart ? merged([version]) : content(version);
+    const items = isCart ? merged([version]) : wrappingAtCommas(content(version));
     const value = isCovered && !isLearn(this.#app) ? html`<s>${items}</s>` : items;
     // The highest counters of a dotted clock would suggest an order that does not exist.
     const isDotted = this.#app.run.versioning === 'dotted';
