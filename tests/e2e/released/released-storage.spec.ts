@@ -1,8 +1,10 @@
-/** What earlier releases stored in the browser still opens. Samples are named by their commit. */
+/** What earlier releases stored in the browser still opens. Samples are named by their commit or version. */
 
 import { readFileSync } from 'node:fs';
+import { gunzipSync } from 'node:zlib';
 import { expect, type Page, test } from '@playwright/test';
 import { face, viewButton } from '../support/page';
+import { Whiteboard } from '../support/whiteboard';
 
 const samples = JSON.parse(
   readFileSync(
@@ -11,11 +13,14 @@ const samples = JSON.parse(
   ),
 );
 
-async function visit(page: Page, commit: string, address: string): Promise<void> {
+const whiteboardFile = new URL('../../fixtures/whiteboard-storage.json.gz', import.meta.url);
+samples['0.14.0'] = JSON.parse(gunzipSync(readFileSync(whiteboardFile)).toString());
+
+async function visit(page: Page, release: string, address: string): Promise<void> {
   await page.addInitScript((sample) => {
     Object.assign(localStorage, sample.localStorage);
     Object.assign(sessionStorage, sample.sessionStorage);
-  }, samples[commit]);
+  }, samples[release]);
   await page.goto(address);
 }
 
@@ -58,3 +63,27 @@ for (const commit of ['68ead2fd', 'bcff4fa6', 'f505fc1a']) {
     expect(state).toMatchObject({ now_ms: 12_000, nodes: { E: { state: 'crashed' } } });
   });
 }
+
+test('a whiteboard and a lesson’s copy that 0.14.0 stored both resume', async ({ page }) => {
+  const board = Whiteboard.on(page);
+  const stored = async (key: string) =>
+    Object.values((await board.state()).nodes).flatMap(({ keys }) => keys?.[key] ?? []);
+  await visit(page, '0.14.0', '/?whiteboard');
+  await page.reload();
+  await expect(board.button('zoë', board.table)).toBeVisible();
+  expect(await stored('zoë')).toContainEqual(expect.objectContaining({ value: 'olives' }));
+  // Both have one address, so the entry of the tab's history names the copy.
+  await page.evaluate((entry) => history.replaceState(entry, ''), samples['0.14.0'].entry);
+  await page.reload();
+  await expect(board.button('apple', board.table)).toBeVisible();
+  expect(await stored('apple')).toContainEqual(expect.objectContaining({ value: 'red' }));
+  await board.button('Back to lesson 2').click();
+  await expect(page.getByRole('region', { name: 'Lesson' })).toContainText('Step 3 of');
+});
+
+test('a link to a whiteboard of 0.14.0 opens with its key', async ({ page }) => {
+  const board = Whiteboard.on(page);
+  await page.goto(samples['0.14.0'].link);
+  await expect(board.button('zoë', board.table)).toBeVisible();
+  await expect(page.getByRole('alert')).toHaveCount(0);
+});

@@ -99,6 +99,7 @@ fn the_samples_keep_their_digests() {
         (include_str!("../../fixtures/data-centres.json"), "0c8d5e9d172c7282"),
         (include_str!("../../fixtures/rush.json"), "ef321bbc41d195ee"),
         (include_str!("../../fixtures/prefill.json"), "46fbef8b5060f3ad"),
+        (include_str!("../../fixtures/host-inputs.json"), "6ab3da40dfa204fa"),
     ] {
         let scenario = Scenario::from_json(text).unwrap();
         let mut world = World::from_scenario(&scenario).paranoid();

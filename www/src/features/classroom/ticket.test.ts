@@ -37,6 +37,12 @@ test('the secret of the server’s link leaves the address, and opens a class', 
   expect(prompt).not.toHaveBeenCalled();
 });
 
+test('the secret that the tab has stored opens a class after a reload', async () => {
+  const { sent } = openTab('', { 'dynamo-playground.secret': SECRET });
+  await openRoom(null, false);
+  expect(sent).toEqual([SECRET]);
+});
+
 test('the link of an edge ring opens a class, and no other ring’s secret is sent', async () => {
   const { sent } = openTab('', {
     'dynamo.link.far': `#ring=far.${OTHER}&via=ws://host:12/rings/far/socket`,
