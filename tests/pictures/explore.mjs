@@ -8,10 +8,10 @@ const TICK_MS = 50;
 const FRAMES_MAX = 250;
 
 export const pictures = {
-  recovery: { query: '?explore', record: recovery, controlsClock: true },
+  recovery: { query: '?explore', record: recovery, width: 1280, controlsClock: true },
   partition: { query: '?explore', record: partition, width: 1366, height: 768 },
   designs: { query: '?explore', record: designs, width: 1366 },
-  rush: { query: '?explore', record: rush },
+  rush: { query: '?explore', record: rush, width: 1280 },
 };
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
