@@ -9,6 +9,7 @@ import { WindowPage } from '../features/live/window-page';
 import type { Visit } from '../live/hosting/tab-nodes';
 import { WINDOW_PARAMETER } from '../live/hosting/window-marks';
 import { announce } from './announce';
+import { layoutWidth } from './layout-width';
 import { liveShop } from './live-shop';
 import { liveWhiteboard } from './live-whiteboard';
 import type { Playground } from './public';
@@ -45,7 +46,7 @@ export function openRing(
     gossipStyles,
   });
   const { ring } = page;
-  ring.ui.width = host.clientWidth;
+  ring.ui.width = layoutWidth(host);
   announce(ring, host);
   const ready = ring.ready.then(async () => {
     if (link && code) {

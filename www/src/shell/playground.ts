@@ -33,6 +33,7 @@ import { FocusKeeper } from './focus-keeper';
 import { keepKeys } from './host-keys';
 import { keyHandlers } from './keys';
 import { Layout } from './layout';
+import { layoutWidth } from './layout-width';
 import type { OpenRing } from './live-ring';
 import { Address } from './navigation/address';
 import { arrive } from './navigation/arrival';
@@ -185,8 +186,8 @@ export class DynamoPlayground extends LitElement {
 
   #measure(): void {
     const ui = this.#isBegun ? this.#parts.app.ui : this.#live?.ring.ui;
-    if (!ui || ui.width === this.clientWidth) return;
-    ui.width = this.clientWidth;
+    if (!ui || ui.width === layoutWidth(this)) return;
+    ui.width = layoutWidth(this);
     this.requestUpdate();
   }
 
@@ -242,7 +243,7 @@ export class DynamoPlayground extends LitElement {
 
   #start(): void {
     const app = createApp(new UiState(this.isWhole));
-    app.ui.width = this.clientWidth;
+    app.ui.width = layoutWidth(this);
     app.ui.guideExit = this.guideExit;
     app.ui.excerpt = this.excerpt;
     const { layout, explore } = this.params();

@@ -1,0 +1,7 @@
+/** The width by which the element chooses its layout. */
+
+/**
+ * Includes the scrollbar, as the stylesheets' container queries do. Otherwise a scrollbar could
+ * select the phone's layout, which needs none, and the two layouts would alternate in each frame.
+ */
+export const layoutWidth = (host: HTMLElement): number => host.offsetWidth - 2 * host.clientLeft;
