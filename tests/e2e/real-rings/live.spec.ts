@@ -131,7 +131,10 @@ test('a second tab joins, its requests are drawn, and either tab kills', async (
   await expect(tab.page.getByRole('alert')).toContainText('Another tab has started over');
 });
 
-test('a ring keeps the settings of Start over, and new nodes take them', async ({ context }) => {
+test('a ring keeps the settings of Start over, and new nodes take them', async ({
+  context,
+  browserName,
+}) => {
   const live = await Live.open(await context.newPage());
   const { page } = live;
   await live.press('Add milk');
@@ -148,7 +151,8 @@ test('a ring keeps the settings of Start over, and new nodes take them', async (
   await page.getByText('Hosts and tools').click();
   await expect(page.getByText(settings)).toBeVisible(SLOW);
   await expect(page.getByTestId('status')).toHaveText(/Healthy|Recovered/, SLOW);
-  await live.addNode.dblclick();
+  // Playwright sends Firefox two single clicks instead of a double click.
+  await live.addNode.click({ clickCount: browserName === 'firefox' ? 1 : 2 });
   await expect(live.node('G')).toBeVisible(SLOW);
   const tab = await Tab.open(context, await new Tab(page).invitation());
   await tab.isMember();
