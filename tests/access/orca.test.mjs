@@ -43,6 +43,7 @@ test('the first minute and lesson 1 are completed by ear', async (t) => {
     ['Next', /What is the catch/, BACK],
     ['Next', /Back to growth/],
     ['Next', /incremental scalability/],
+    ['Next', /keys of N arcs/],
     ['Next', /tokens were fairly even/],
     ['Next', /virtual nodes/],
     ['Next', /nearly equal shares/],

@@ -47,6 +47,8 @@ test('a file is dropped, plays, and is in the menu after a reload', async ({ pag
   await expect(ring.node('C')).toBeVisible();
   await expect(ring.node('D')).toHaveCount(0);
   await page.reload();
+  // The header moves when the run has loaded, so an earlier click can miss.
+  await expect(ring.node('C')).toBeVisible();
   await menu(page).click();
   const mine = page.getByRole('button', { name: 'Ann’s cart on three nodes', exact: true });
   await expect(mine).toBeVisible();
