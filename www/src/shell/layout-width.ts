@@ -4,4 +4,8 @@
  * Includes the scrollbar, as the stylesheets' container queries do. Otherwise a scrollbar could
  * select the phone's layout, which needs none, and the two layouts would alternate in each frame.
  */
-export const layoutWidth = (host: HTMLElement): number => host.offsetWidth - 2 * host.clientLeft;
+export function layoutWidth(host: HTMLElement): number {
+  const { borderLeftWidth, borderRightWidth } = getComputedStyle(host);
+  const borders = Number.parseFloat(borderLeftWidth) + Number.parseFloat(borderRightWidth);
+  return host.offsetWidth - borders;
+}
