@@ -136,13 +136,14 @@ fn other_ring_sizes_follow_the_arithmetic() {
 }
 
 /// The prototype had no profiles. A miss now takes all three disks, where the paper's takes two, and
-/// a put that is not forwarded makes one version. A sloppy quorum still misses hinted writes.
+/// a put that is not forwarded makes one version. A sloppy quorum still misses a write that only
+/// hints hold. That takes all three replicas, because a read without a value waits for each.
 #[test]
 fn the_production_profile_needs_more_faults() {
     for (words, expected) in [
         ("fresh 3 strict r2w2 wipe 3", Some(3)),
         ("fresh 3 strict r2w2 drop+wipe 2", None),
-        ("fresh 5 sloppy r2w2 crash 3", Some(2)),
+        ("fresh 5 sloppy r2w2 crash 3", Some(3)),
         ("fresh 5 strict r2w2 drop+crash 2", None),
         ("single 5 sloppy r2w2 drop 3", None),
         ("kept 5 sloppy r2w2 drop+crash 2", None),
