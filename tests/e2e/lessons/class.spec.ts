@@ -400,6 +400,8 @@ test(
     const removal = face(phone, (it) => it.command({ leave: { node: 'W' } }));
     await expect(removal).rejects.toThrow('can remove only its own node');
 
+    const knownRings = () => phone.evaluate(() => localStorage.getItem('dynamo.rings'));
+    expect(await knownRings()).toContain('ring=class-');
     await page.getByRole('button', { name: 'Replay in the simulator' }).click();
     const scenario = () => face(page, async (it) => JSON.parse(await it.scenario()));
     await expect(async () => {
@@ -409,6 +411,7 @@ test(
       expect(script.findLast((line: object) => 'put' in line).put.context).toBe('K1-g2');
     }).toPass(soon);
     await expect(shownText(phone, 'You are K1.')).toBeVisible(soon);
+    expect(await knownRings()).toBe('[]');
     await agree([page, phone]);
   },
 );

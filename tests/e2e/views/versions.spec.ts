@@ -53,3 +53,30 @@ test('an arrow that skips a column goes around the card in that column', async (
   await expect(page.locator('.graph > svg path')).toHaveCount(5);
   await expectLegibleOnBoth(page, 'long-arrow');
 });
+
+test('on a phone, a cart wraps between its items, and keeps its text', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  const ring = await Playground.open(page);
+  await showView(page, 'Versions');
+  const value = 'milk,eggs,olives,bread,tea,figs,soap';
+  const script = [{ at_ms: 100, put: { key: 'cart:ann', value, via: 'A' } }];
+  await ring.at({ version: 1, config: { nodes: 3 }, script, until_ms: 60_000 }, 2000);
+  const shown = page.locator('.graph .val');
+  await expect(shown).toHaveText(value);
+  const lines = await shown.evaluate((element) => {
+    const byTop = new Map<number, string>();
+    const texts = document.createTreeWalker(element, NodeFilter.SHOW_TEXT);
+    for (let text = texts.nextNode(); text; text = texts.nextNode()) {
+      for (const [i, letter] of [...(text.textContent ?? '')].entries()) {
+        const range = new Range();
+        range.setStart(text, i);
+        range.setEnd(text, i + 1);
+        const { top } = range.getBoundingClientRect();
+        byTop.set(top, (byTop.get(top) ?? '') + letter);
+      }
+    }
+    return [...byTop.values()];
+  });
+  expect(lines.length).toBeGreaterThan(1);
+  expect(lines.slice(0, -1).filter((line) => !line.endsWith(','))).toEqual([]);
+});
