@@ -95,7 +95,7 @@ function inwards({ x, y }: Point, distance: number): Point {
   return { x: x * share, y: y * share };
 }
 
-/** Returns the first place beside an arrow that overlaps the nodes, the count and other words least. */
+/** Returns a place beside an arrow that is clear of the nodes, the count and other words, or else its middle. */
 function wordSpot(g: Geometry, curve: Curve, size: Size, words: readonly Box[]): Point {
   const disc = { width: 2 * g.disc, height: 2 * g.disc };
   const discs = Array.from({ length: g.nodes }, (_, node) => boxAround(nodeAt(g, node), disc));
@@ -107,9 +107,9 @@ function wordSpot(g: Geometry, curve: Curve, size: Size, words: readonly Box[]):
     const distance = 0.65 * size.height + 0.4 * size.width * sideways ** 2;
     return [inwards(at, distance), inwards(at, -distance), at];
   });
-  const depth = (at: Point): number =>
-    Math.max(...taken.map((box) => overlap(boxAround(at, size), box)));
-  return spots.reduce((best, at) => (depth(at) < depth(best) ? at : best));
+  const isClear = (at: Point): boolean =>
+    taken.every((box) => overlap(boxAround(at, size), box) === 0);
+  return spots.find(isClear) ?? split(curve, 0.5).at;
 }
 
 /**
