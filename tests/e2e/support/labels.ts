@@ -6,6 +6,13 @@
  */
 export function labelFaults(stage: Element): string[] {
   const rect = (one: Element) => one.getBoundingClientRect();
+  /** Firefox alone adds the stroke, with a margin, to the rectangle of an SVG element. */
+  const withoutStroke = (one: Element): DOMRect => {
+    if (!(one instanceof SVGGraphicsElement)) return rect(one);
+    const { x, y, width, height } = one.getBBox();
+    const { a, d, e, f } = one.getScreenCTM() ?? new DOMMatrix();
+    return new DOMRect(a * x + e, d * y + f, a * width, d * height);
+  };
   const name = (one: Element) => one.closest('[aria-label]')?.getAttribute('aria-label');
   const contains = (a: DOMRect, b: DOMRect) =>
     Math.min(b.left - a.left, a.right - b.right, b.top - a.top, a.bottom - b.bottom) > -1.5;
@@ -35,13 +42,14 @@ export function labelFaults(stage: Element): string[] {
       );
       if (depth > 1) faults.push(`${name(label)} overlaps ${name(other)}`);
     }
+    const box = withoutStroke(label);
     // A mark stands on the edge of its node.
     for (const disc of label.matches(marks) ? [] : shown('.node .disc')) {
-      const { left, top, width } = rect(disc);
+      const { left, top, width } = withoutStroke(disc);
       const [x, y] = [left + width / 2, top + width / 2];
       const gap = Math.hypot(
-        Math.max(0, a.left - x, x - a.right),
-        Math.max(0, a.top - y, y - a.bottom),
+        Math.max(0, box.left - x, x - box.right),
+        Math.max(0, box.top - y, y - box.bottom),
       );
       if (gap < width / 2 - 1) faults.push(`${name(label)} covers ${name(disc)}`);
     }
