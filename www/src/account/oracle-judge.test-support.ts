@@ -80,10 +80,20 @@ function untoldFate(
 function unnamedRecoveries({ run, recovered }: Reading<Replay>): string[] {
   const { moved_ms } = run.whatIf;
   const writes = run.ops.filter(({ kind, key }) => kind !== 'get' && key === run.key);
+  const hasLostAcknowledgement = (name: string, id: string): boolean =>
+    run.events.some(
+      ({ kind, op, at_ms, text }) =>
+        kind === 'lost' &&
+        op === id &&
+        at_ms >= moved_ms &&
+        text.startsWith(`${name} sent`) &&
+        text.includes('a write acknowledgement'),
+    );
   const mayBeWritten = (name: string): boolean =>
     writes.some(
-      ({ answers, outcome, started_ms, latency_ms = 0 }) =>
+      ({ id, answers, outcome, started_ms, latency_ms = 0 }) =>
         answers.some(({ node, at_ms }) => node === name && at_ms >= moved_ms) ||
+        hasLostAcknowledgement(name, id) ||
         (outcome === 'timeout' && started_ms + latency_ms >= moved_ms),
     );
   return (

@@ -134,6 +134,25 @@ export const RECOVERY_CLAUSES: Clause<Replay>[] = [
     },
   ),
   clause(
+    '<nodes> became (?:a replica, and kept its hint as its own copy|replicas, and kept their hints as their own copies)',
+    ({ run, recovered }, names) => {
+      const { moved_ms } = run.whatIf;
+      const stored = run.events.filter(
+        ({ kind, key }) => kind === 'hint-stored' && key === run.key,
+      );
+      const hadHint = (name: string): boolean =>
+        copiesIn(run.at(moved_ms), run.key).some(({ node, owner }) => node === name && owner) ||
+        stored.some(({ node }) => run.name(node) === name);
+      recovered.push(...list(names));
+      return list(names).every(
+        (name) =>
+          hadHint(name) &&
+          run.replicas().includes(name) &&
+          hasGained(run, name, run.at(moved_ms + 1e-4), run.nodes),
+      );
+    },
+  ),
+  clause(
     'Hinted handoff has ended: <nodes> (?:has dropped its hint|have dropped their hints) for <nodes>',
     ({ run }, holders, owners) => {
       const handoffs = run.deliveries.filter(({ kind }) => kind === 'hint-delivered');

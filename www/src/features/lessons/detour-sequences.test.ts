@@ -195,7 +195,11 @@ async function flawsOfSequence(seed: number): Promise<string[]> {
   }
 }
 
-test.each(Array.from({ length: END - FIRST }, (_, i) => FIRST + i))(
+const RANGE = Array.from({ length: END - FIRST }, (_, i) => FIRST + i);
+/** A replica's acknowledgement is lost; a fallback node replaces the replica that its hint is for. */
+const RARE = process.env.SEEDS ? [] : [613, 1229];
+
+test.each([...new Set([...RANGE, ...RARE])])(
   'sequence %i gets a true title and a true account after each move, and none too early',
   async (seed) => {
     const flaws = await flawsOfSequence(seed);

@@ -185,6 +185,7 @@ function repairedOf(ring: LiveRing): Repaired | undefined {
       mechanism: reason as Mechanism,
       to,
       from: nameOf(source),
+      isFromOwnHint: reason === 'transfer' && source === null,
       wasEmpty: was_empty,
     };
   });

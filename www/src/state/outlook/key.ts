@@ -75,6 +75,7 @@ export async function keyOutlook(
     mechanism: reason as Mechanism,
     to: name(node),
     from: source === null ? undefined : name(source),
+    isFromOwnHint: reason === 'transfer' && source === null,
     wasEmpty,
     isSuperseded: brought.every(isSuperseded),
     at_ms,

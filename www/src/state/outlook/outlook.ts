@@ -37,6 +37,8 @@ export interface Recovery {
   to: string;
   /** Absent if the run's event names no sender. */
   from?: string;
+  /** Whether it has taken the copy from a hint of its own, whose replica it has replaced. */
+  isFromOwnHint?: boolean;
   /** Whether it had no copy of the key before. */
   wasEmpty: boolean;
   /** Whether all that it has brought is superseded once the picture is at rest. */
