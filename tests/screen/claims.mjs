@@ -235,7 +235,7 @@ export function falseEmpty({ requests, key }, { client, sees }) {
 
 /**
  * Judges the health panel. `truth.keys` gives each key its `replicas`, and the nodes that `have`
- * all its newest versions as a replica.
+ * all its newest versions as a replica. The panel does not count a key that `isDeleted`.
  */
 export function falsePanel(truth, { word, counts, down, lost }) {
   const all = truth.members;
@@ -244,7 +244,7 @@ export function falsePanel(truth, { word, counts, down, lost }) {
     replicas.length >= truth.n &&
     replicas.every((name) => have.includes(name) && isUp(truth)(name));
   const whole = Object.entries(truth.keys).filter(
-    ([key, it]) => isWhole(it) && !lost.some((one) => one.key === key),
+    ([key, it]) => isWhole(it) && !it.isDeleted && !lost.some((one) => one.key === key),
   );
   const isCut = all.some((a) => all.some((b) => truth.sides?.separates(a, b)));
   const isStranded = truth.isMoving && named(truth, 'down').length > 0;

@@ -174,6 +174,9 @@ export class Visit {
       const found = {
         replicas: latest.keys[i].replicas.map(nameOf),
         have: have.map(({ machine }) => machine.name),
+        isDeleted: running
+          .flatMap((disk) => disk.keys[i].copies.flatMap(({ versions }) => versions))
+          .every(({ stamp, version }) => version.deleted || !wanted.includes(stamp)),
       };
       return wanted.length > 0 ? [[name, found]] : [];
     });

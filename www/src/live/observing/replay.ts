@@ -14,6 +14,7 @@ import type {
   Value,
   Version,
 } from '../../engine/types';
+import { isSame } from '../../state/same';
 
 /** A message on its way across the picture. Nodes are given by their ids. */
 export interface Flight extends Pick<TracedMessage, 'kind' | 'role'> {
@@ -274,7 +275,9 @@ export class Replay {
     if (typeof key === 'string') exchange.key ??= key;
     exchange.hasChange ||= detail.type === 'change';
     exchange.isNamed ||= detail.type === 'request' && detail.client !== null;
-    if (exchange.steps.length < STEPS_MAX) exchange.steps.push(step);
+    // A node that returns can receive each retry of a hint at once, which would take long to show.
+    const isRetry = id.startsWith('handoff') && exchange.steps.some((one) => repeats(step, one));
+    if (!isRetry && exchange.steps.length < STEPS_MAX) exchange.steps.push(step);
     this.#queue.set(id, exchange);
   }
 
@@ -283,8 +286,8 @@ export class Replay {
     if (detail.type !== 'news') return;
     const { kind, about, by } = detail;
     if (about === node || !this.#options.wantsNews(kind, about, node)) return;
-    const isSame = this.news?.kind === kind && this.news.about === about;
-    const evidence = new Map(isSame ? this.news?.evidence : []);
+    const isKnown = this.news?.kind === kind && this.news.about === about;
+    const evidence = new Map(isKnown ? this.news?.evidence : []);
     if (kind === 'failure') evidence.set(node, by);
     this.news = { kind, about, evidence, shownAt: performance.now() };
   }
@@ -492,4 +495,6 @@ export class Replay {
 }
 
 const isRequest = ({ detail }: Step): boolean => detail.type === 'request';
+const repeats = (step: Step, earlier: Step): boolean =>
+  step.node === earlier.node && 'message' in step.detail && isSame(step.detail, earlier.detail);
 const hasRequest = ({ steps }: Exchange): boolean => steps.some(isRequest);
