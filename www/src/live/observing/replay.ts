@@ -332,6 +332,7 @@ export class Replay {
       else this.#showAtOnce(next);
       this.#options.changed();
       if (isShown) await this.#rest();
+      this.#skipBacklog();
     }
     this.#isRunning = false;
   }
