@@ -1,4 +1,4 @@
-//! Describes each log event: its kind, its participants and a caption from [`captions`].
+//! Describes each log event: its kind, its participants and a caption from `captions`.
 
 mod messages;
 mod requests;
