@@ -250,6 +250,10 @@ impl Node {
         out.writes.push(Write::View(view.clone()));
         self.is_replanning = true;
         let old = self.membership.adopt(view.clone());
+        // Otherwise the next gossip round would repeat the request, and undo a prompt removal.
+        if view.has_joined(self.id) {
+            self.members.joining = None;
+        }
         if old.ring().ends() != view.ring().ends() {
             self.on_other_partitions(out);
         }

@@ -73,6 +73,23 @@ fn founders_do_not_refill_when_a_node_joins_their_new_ring() {
 }
 
 #[test]
+fn a_node_that_is_removed_right_after_its_join_stays_removed() {
+    for (delay_ms, via) in [30, 100, 400, 900].into_iter().flat_map(|ms| [(ms, 0), (ms, 3)]) {
+        let mut ring = Ring::founded(3, delay_ms);
+        join(&mut ring, 3);
+        ring.run(delay_ms);
+        assert!(ring.host(3).is_member());
+        let now = ring.clock();
+        ring.host(via).leave(now, id(3));
+        ring.run(4_000);
+        for at in 0..4 {
+            let is_member = ring.host(at).view().membership().has_joined(id(3));
+            assert!(!is_member, "removed through {via} after {delay_ms} ms, as {at} sees it");
+        }
+    }
+}
+
+#[test]
 fn a_ring_is_founded_again_only_when_every_former_member_has_lost_its_disk() {
     for survives in [true, false] {
         let mut ring = Ring::founded(3, 1);
