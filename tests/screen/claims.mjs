@@ -33,6 +33,9 @@ function isCurrent(truth, name) {
 const valuesOf = (versions) => versions.flatMap(({ value }) => value?.slice(0, 40) ?? []);
 const isUp = (truth) => (name) => truth.nodes[name]?.state === 'up';
 const isDown = (truth) => (name) => truth.nodes[name]?.state === 'down';
+/** When all disks are lost, no view lists a node that has joined, although nobody has removed it. */
+const isForgotten = (truth) => (name) =>
+  truth.erasedAt > 0 && !truth.members.includes(name) && !truth.removed.has(name);
 const hasHint = (truth, { holder, owner }) =>
   truth.nodes[holder].copies.some(({ hintFor }) => hintFor === owner);
 const forCart = ({ requests }) => requests.filter(({ key }) => key === 'cart:ann');
@@ -171,7 +174,8 @@ const CLAIMS = {
   },
   leaving: (truth, { nodes }) => nodes.every((name) => truth.nodes[name]?.membership === 'leaving'),
   left: (truth, { node }) =>
-    truth.removed.has(node) && !(isUp(truth)(node) && truth.nodes[node].membership === 'leaving'),
+    (truth.removed.has(node) || isForgotten(truth)(node)) &&
+    !(isUp(truth)(node) && truth.nodes[node].membership === 'leaving'),
   sending: ({ requests }, { client }) =>
     requests.some((op) => op.client === client && op.outcome === 'pending'),
   'other-key': (truth, { key }) => key === truth.key,
@@ -248,14 +252,12 @@ export function falsePanel(truth, { word, counts, down, lost }) {
   );
   const isCut = all.some((a) => all.some((b) => truth.sides?.separates(a, b)));
   const isStranded = truth.isMoving && named(truth, 'down').length > 0;
-  // When all disks are lost, no view lists a node that has joined, although nobody has removed it.
-  const isForgotten = (name) =>
-    truth.erasedAt > 0 && !all.includes(name) && !truth.removed.has(name);
   const isFaulty = dead.length > 0 || isCut || all.length < truth.n;
   const isTrue = {
     Healthy: () =>
       !isFaulty && Object.values(truth.keys).every(isWhole) && counts.replicated === whole.length,
-    Degraded: () => (isFaulty || isStranded || down.some(isForgotten)) && down.every(isDown(truth)),
+    Degraded: () =>
+      (isFaulty || isStranded || down.some(isForgotten(truth))) && down.every(isDown(truth)),
     Recovering: () => !isFaulty,
     Unknown: () =>
       truth.isServerUp === false || all.every((name) => truth.nodes[name].membership === 'joining'),

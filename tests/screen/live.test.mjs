@@ -145,22 +145,33 @@ test('a removed node that returns late hands over its data, and is then no longe
     expect(one.narration().statement.is).not.toBe('leaving');
   }));
 
-test('a ring that is founded again is not drawn from the view of a node that was removed before', () =>
-  withVisit(DEFAULT_RING, async (one) => {
-    const { ring, commands, world } = one;
-    const step = async (what, act, ms = 300) => {
-      await one.run(what, act);
-      await world.scheduler.pass(ms);
-    };
-    await step('remove F', () => commands.remove('F'), 10_000);
-    for (const name of 'ABCDE') await step('erase', () => commands.fault(name, 'lose-disk'));
-    for (const name of 'ABCDE') await step('restart', () => commands.restart(name));
-    await world.scheduler.pass(10_000);
-    await step('add a worker', () => commands.addNode(), 10_000);
-    const running = Object.entries(one.truth().nodes).filter(([, { state }]) => state === 'up');
-    expect(running).toHaveLength(6);
-    expect(ring.members.map(({ name }) => name)).toEqual(running.map(([name]) => name).sort());
-  }));
+/** D never hears of G, so it founds the ring again without waiting for G. */
+const joinWithoutD = (commands) => commands.fault('D', 'kill').then(() => commands.addNode());
+
+test.each([
+  ['was removed before', (commands) => commands.remove('F'), 'ABCDE', 'ABCDE'],
+  ['is down, and has lost its disk too', joinWithoutD, 'ABCDEFG', 'ABCDEF'],
+])(
+  'a ring that is founded again is not drawn from the view of a node that %s',
+  (_, change, erased, restarted) =>
+    withVisit(DEFAULT_RING, async (one) => {
+      const { ring, commands, world } = one;
+      const step = async (what, act, ms = 300) => {
+        expect(await one.run(what, act)).toBeUndefined();
+        await world.scheduler.pass(ms);
+      };
+      const drawn = () => ring.members.map(({ name }) => name);
+      await step('change the members', () => change(commands), 10_000);
+      for (const name of erased) await step('erase', () => commands.fault(name, 'lose-disk'));
+      for (const name of restarted) await step('restart', () => commands.restart(name));
+      await world.scheduler.pass(10_000);
+      expect(drawn()).toEqual(one.truth().members);
+      await step('add a worker', () => commands.addNode(), 10_000);
+      const running = Object.entries(one.truth().nodes).filter(([, { state }]) => state === 'up');
+      expect(running).toHaveLength(restarted.length + 1);
+      expect(drawn()).toEqual(running.map(([name]) => name).sort());
+    }),
+);
 
 test('the verdict on a join that has moved no key has no gap', () =>
   withVisit(DEFAULT_RING, async (one) => {

@@ -21,7 +21,7 @@ export interface Observed {
   reportedAt: number;
   /** Whether a poll has timed out since the last report. */
   isSilent: boolean;
-  /** The last that it reported of each, which a killed node keeps. */
+  /** The last that it reported of each, which a killed node keeps unless its disk is lost. */
   view: ReportedView | null;
   key: KeyReport | null;
   /** Like `key`, with the further keys. */
@@ -340,15 +340,21 @@ export class Reports {
     if (newest && (newest.revision > 0 || !this.view)) this.view = newest;
   }
 
+  #forgetDisk(observed: Observed): void {
+    observed.key &&= { ...observed.key, copies: [] };
+    observed.page = undefined;
+    observed.view = null;
+    this.#chooseView();
+  }
+
   #take(observed: Observed, report: Report, askedAt: number): void {
     const now = performance.now();
     Object.assign(observed, { report, reportedAt: now, isSilent: false, runtime: report.runtime });
     this.faults.onReport(observed.id, report);
     // A killed worker runs, with its journal, until its page has terminated it.
     if (report.node) report.killed = null;
-    if (report.killed?.isDiskLost && observed.key) observed.key = { ...observed.key, copies: [] };
-    if (report.killed?.isDiskLost) observed.page = undefined;
     const { node, killed } = report;
+    if (killed?.isDiskLost) this.#forgetDisk(observed);
     if (killed) this.observer.onStopped(observed.id, killed.isDiskLost, now);
     if (!node) return;
     observed.key = node.named[0] ?? null;
