@@ -214,6 +214,7 @@ test('no holder is said not to suspect a node that has been removed', () => visi
 
 test.each([
   [85, 'all versions of a write with three coordinators are counted as its own'],
+  [123, 'each of two overlapping deletes counts only the tombstones of its own coordinators'],
   [202, 'an empty replica awaits a repair if a hint keeps a sibling of the tombstones'],
   [229, 'a stranded hint may be for a replica that stores its sibling'],
   [268, 'a handoff counts although its holder has redirected the hint since'],

@@ -137,7 +137,8 @@ export class Visit {
     const all = copies.flatMap(({ versions }) => versions);
     const unsuperseded = newestVersions(all.map(({ stamp }) => stamp));
     const siblings = asClientsSee(all.filter(({ stamp }) => unsuperseded.includes(stamp)));
-    const newest = siblings.map(({ stamp }) => stamp);
+    // Under a record clock, a version gets another stamp whenever its record gains a sibling.
+    const newest = siblings.map(({ version }) => version.id);
     this.hasHadHint ||= copies.some(({ hint_for }) => hint_for !== null);
     const nodes = disks.map(({ machine, report, status }) => [
       machine.name,
@@ -154,10 +155,10 @@ export class Visit {
         knows: status.members.map(({ name }) => name),
         copies: report.named[0].copies.map(({ hint_for, versions }) => ({
           hintFor: hint_for === null ? undefined : ownerOf(hint_for),
-          versions: asClientsSee(versions).map(({ stamp, version }) => ({
-            id: stamp,
-            value: version.value,
-            isNewest: newest.includes(stamp),
+          versions: asClientsSee(versions).map(({ version: { id, value } }) => ({
+            id,
+            value,
+            isNewest: newest.includes(id),
           })),
         })),
       },

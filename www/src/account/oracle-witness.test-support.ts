@@ -247,11 +247,13 @@ export class Witness {
   madeBy(write: OpView): Version[] {
     const versionsIn = (nodes: Nodes) => copiesIn(nodes, write.key).flatMap((it) => it.versions);
     const old = versionsIn(this.at(write.started_ms - MARGIN_MS));
-    const others = this.ops.flatMap((op) => (op !== write && op.kind !== 'get' ? op.versions : []));
+    const writes = this.ops.filter((op) => op !== write && op.kind !== 'get');
+    const others = writes.flatMap(({ versions }) => versions);
+    // If equal writes overlap, only the engine knows whose further coordinator has made a version.
+    const isOfOther = (one: Version): boolean =>
+      this.isAmong([...old, ...others], one) || writes.some(({ made }) => made?.includes(one.id));
     return versionsIn(this.nodes).filter(
-      (one) =>
-        one.value === write.value &&
-        (this.isAmong(write.versions, one) || !this.isAmong([...old, ...others], one)),
+      (one) => one.value === write.value && (this.isAmong(write.versions, one) || !isOfOther(one)),
     );
   }
 }
