@@ -137,6 +137,16 @@ describe.each(['dotted', 'vector-clock'])('under %s', (versioning) => {
   );
 });
 
+test('under a record clock, an export has the versions that replicas refuse', () =>
+  runCase(ring(3, [3, 1, 1], { modes: { versioning: 'record-clock' } }), async ({ world }) => {
+    const puts = world.machines.map((one) => put(one, 'photo', one.name.repeat(600_000)));
+    await send(world, puts);
+    await world.scheduler.pass(20_000);
+    expect(world.machines.flatMap(named)).toContain('photo');
+    const authors = (await exported(world, world.machines[0], 'photo')).map(([letter]) => letter);
+    expect(authors).toEqual([...'ABC']);
+  }));
+
 test('refused hints stay, hold up no others, and arrive in parts after merges', () =>
   runCase(ring(2, [1, 1, 1], TWO_SIBLINGS), async (run) => {
     const { world } = run;

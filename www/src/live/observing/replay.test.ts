@@ -149,6 +149,34 @@ test('under load it shows a sample, which includes the requests of named clients
   expect(replay.requests.find(({ client }) => client === 'Ann')?.key).toBe('key 250');
 });
 
+test('a request that has waited for over ten seconds is skipped, even on a quiet ring', async () => {
+  for (const [hops, shown] of [
+    [2, ['request 2', 'request 1']],
+    [8, ['request 1']],
+  ] as const) {
+    const { replay } = replayOf();
+    const roundTrips = Array.from({ length: hops }, () => [send(B), receive(B)]).flat();
+    replay.add(steps(A, [request(), ...roundTrips, RESPONSE]));
+    replay.add(steps(A, [request(), RESPONSE], { exchange: 'request 2' }));
+    await vi.runAllTimersAsync();
+    expect(replay.requests.map(({ exchange }) => exchange)).toEqual(shown);
+  }
+});
+
+test('the retries of a hint are drawn as one message', async () => {
+  const { replay } = replayOf();
+  const retries = Array.from({ length: 10 }, () => [receive(A), send(A)]).flat();
+  const durations = [];
+  for (const details of [retries.slice(0, 2), retries]) {
+    const startedAt = performance.now();
+    replay.add(steps(B, [CHANGE, ...details], { exchange: `handoff ${details.length}` }));
+    await vi.runAllTimersAsync();
+    durations.push(performance.now() - startedAt);
+  }
+  expect(durations[0]).toBeGreaterThan(FLIGHT_MS);
+  expect(durations[1]).toBe(durations[0]);
+});
+
 test('the changes of an exchange that is not shown appear without it', async () => {
   const { replay, inFlight } = replayOf({ wantsKey: () => false });
   replay.add(steps(A, [request(), send(B), CHANGE]));
