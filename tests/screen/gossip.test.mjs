@@ -25,7 +25,7 @@ const KINDS = {
   16: 'view',
   18: 'view',
 };
-const SEEDS = [...Array(process.env.ALL_SEEDS ? 18 : 2).keys()];
+const SEEDS = [...Array(process.env.ALL_SEEDS ? 18 : 1).keys()];
 const ringOf = (seed) => ({
   seed,
   hosts: ['worker', 'durable-object', 'worker'][seed % 3],

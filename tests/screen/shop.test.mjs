@@ -185,7 +185,7 @@ test('a data centre keeps its place, its colour and its shoppers when nodes leav
     expect([...said].join()).not.toContain('ask another');
   }));
 
-const SEEDS = [...Array(process.env.ALL_SEEDS ? 24 : 3).keys()];
+const SEEDS = [...Array(process.env.ALL_SEEDS ? 24 : 1).keys()];
 
 /** Every third ring runs on a server, whose `CONFIG` makes its nodes forward writes to a replica. */
 const ringOf = (seed) =>

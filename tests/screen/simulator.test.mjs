@@ -10,7 +10,7 @@ import { falseRemark } from './card-claims.mjs';
 import { cardsOn, falsehoodOn, flawOn, weighted } from './screen.mjs';
 import { Simulation } from './simulation.mjs';
 
-const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..640' : '0..50');
+const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..640' : '0..24');
 const [FROM, TO] = SEEDS.split('..').map(Number);
 const ACTIONS = 30;
 
