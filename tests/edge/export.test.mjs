@@ -70,7 +70,8 @@ test('an import can be repeated in any encoding, and exports as it was', async (
     '{"key_base64":"/wA="}',
   ]);
 
-  await ring(client, ['import', SAMPLE_FILE]);
+  const again = await ring(client, ['import', SAMPLE_FILE]);
+  assert.match(again.stderr, /3 versions written, 5 versions already present/);
   assert.deepEqual((await read(client, 'both')).values.sort(), ['one', 'two']);
   assert.deepEqual((await read(client, 'cart:ann')).values.sort(), ['newer', '{"milk":1}']);
 });

@@ -171,6 +171,20 @@ test.each([
     }),
 );
 
+test('a join is no longer drawn once all who knew of it have lost their disks', () =>
+  withVisit(DEFAULT_RING, async (one) => {
+    const { ring, commands, world } = one;
+    const drawnAfter = async (what, act) => {
+      expect(await one.run(what, act)).toBeUndefined();
+      await world.scheduler.pass(3_000);
+      return ring.members.map(({ name }) => name).join('');
+    };
+    for (const name of 'BCDEF') await drawnAfter('kill', () => commands.fault(name, 'kill'));
+    expect(await drawnAfter('add a worker', () => commands.addNode())).toBe('ABCDEFG');
+    expect(await drawnAfter('erase A', () => commands.fault('A', 'lose-disk'))).toBe('ABCDEFG');
+    expect(await drawnAfter('erase G', () => commands.fault('G', 'lose-disk'))).toBe('ABCDEF');
+  }));
+
 test('the verdict on a join that has moved no key has no gap', () =>
   withVisit(DEFAULT_RING, async (one) => {
     await one.run('add a worker', () => one.commands.addNode());

@@ -45,6 +45,22 @@ test('a frame that can hold no real node says what to do instead', async ({ page
   await expect(alert).toContainText(/open the page in its own tab/i);
 });
 
+test('an element chooses its layout by the width within its borders', async ({ page, context }) => {
+  await strict(context);
+  await page.goto('/course');
+  const tabs = ring(page, 'wide').getByRole('tab', { name: 'Actions' });
+  for (const [width, count] of [
+    [719, 1],
+    [720, 0],
+  ]) {
+    await ring(page, 'wide').evaluate((element, px) => {
+      const box = { boxSizing: 'content-box', border: '10px solid', width: `${px}px` };
+      Object.assign(element.style, box);
+    }, width);
+    await expect(tabs).toHaveCount(count, { timeout: 30_000 });
+  }
+});
+
 // Reads what a policy refused, and axe: Chromium's to do.
 test('three elements and a frame share a page under a strict policy', {
   tag: '@emulated',
