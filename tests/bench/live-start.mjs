@@ -1,9 +1,8 @@
 // How far a browser gets with a large shop of real nodes, and how long that takes.
 
-import { firefox } from '@playwright/test';
 import { Trouble } from '../../tools/lib/trouble.mjs';
 import { WebKit } from '../../tools/lib/webkit.mjs';
-import { findFirefox } from '../../tools/provision/browser.mjs';
+import { findFirefox, launchFirefox } from '../../tools/provision/browser.mjs';
 import { sleep } from '../edge/support/programs.mjs';
 import { newPage, storingScript } from './shop-page.mjs';
 import { withSite } from './site.mjs';
@@ -14,7 +13,7 @@ const PATIENCE_MS = 300_000;
 export const BROWSERS = {
   chromium: async (browser) => [await newPage(browser), browser],
   async firefox() {
-    const browser = await firefox.launch({ channel: 'moz-firefox', executablePath: findFirefox() });
+    const browser = await launchFirefox(findFirefox());
     return [await newPage(browser), browser];
   },
   async webkit() {

@@ -55,13 +55,22 @@ export function findFirefox() {
   return path || which('firefox') || which('firefox-esr') || findApplication(FIREFOXES);
 }
 
-/** The same, unless it is too old: Playwright speaks to it with commands that are quite new. */
+/** Without this, Firefox ignores its driver's setting, and polls Mozilla's settings server. */
+export const OFFLINE_FIREFOX = { MOZ_REMOTE_SETTINGS_DEVTOOLS: '1' };
+
+/** @param {string | undefined} executablePath */
+export async function launchFirefox(executablePath) {
+  const { firefox } = await import('@playwright/test');
+  const env = { ...process.env, ...OFFLINE_FIREFOX };
+  return firefox.launch({ channel: 'moz-firefox', executablePath, env });
+}
+
+/** Like `findFirefox`, unless it is too old: Playwright speaks to it with commands that are quite new. */
 export async function findPlayableFirefox() {
   const path = findFirefox();
   if (!path) return undefined;
-  const { firefox } = await import('@playwright/test');
   try {
-    const browser = await firefox.launch({ channel: 'moz-firefox', executablePath: path });
+    const browser = await launchFirefox(path);
     await browser.close();
     return path;
   } catch (error) {

@@ -6,7 +6,7 @@ import { freePort } from '../lib/ports.mjs';
 import { tool, which } from '../lib/process.mjs';
 import { buildProgram } from '../lib/target.mjs';
 import { Trouble } from '../lib/trouble.mjs';
-import { findPlayableFirefox, provisionChromium } from '../provision/browser.mjs';
+import { findPlayableFirefox, OFFLINE_FIREFOX, provisionChromium } from '../provision/browser.mjs';
 
 const WITH_COMMAND_LINE = 'tests/e2e/scenarios/scenarios-figures.spec.ts';
 
@@ -33,7 +33,12 @@ export async function inChromium(files, args) {
  */
 export async function inFirefox(files, args) {
   const path = await firefox();
-  return path ? playwright(files, args, { E2E_BROWSER: 'firefox', FIREFOX_PATH: path }) : 0;
+  if (!path) return 0;
+  return playwright(files, args, {
+    ...OFFLINE_FIREFOX,
+    E2E_BROWSER: 'firefox',
+    FIREFOX_PATH: path,
+  });
 }
 
 /**
