@@ -82,6 +82,8 @@ test('if the only fallback node is down, the main button restarts it before it k
 
 test('a failed write that repeats an old value is not taken for a loss', () => visit(21, {}));
 
+test('a key keeps its latest replicas when every member loses its disk', () => visit(38, {}));
+
 test.each(['kill', 'lose-disk'])('a removal that waits for refills can go on (%s)', (kind) =>
   withVisit(DEFAULT_RING, async (one) => {
     const { commands, world } = one;

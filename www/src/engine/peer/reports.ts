@@ -21,11 +21,13 @@ export interface Observed {
   reportedAt: number;
   /** Whether a poll has timed out since the last report. */
   isSilent: boolean;
-  /** The last that it reported of each, which a killed node keeps unless its disk is lost. */
+  /** The last that it reported of each, which a killed node keeps. */
   view: ReportedView | null;
   key: KeyReport | null;
   /** Like `key`, with the further keys. */
   named: KeyReport[];
+  /** Whether it has lost its disk since it reported `view`. */
+  isViewLost?: boolean;
   /** The first of its own keys, if its last report was to list them. */
   page?: KeyPage;
   runtime?: Runtime;
@@ -329,12 +331,12 @@ export class Reports {
 
   /**
    * A ring that is founded again begins with a lower revision, so earlier views do not count. Nor
-   * does that of a removed node that has stopped, which will never replace it.
+   * does a lost one, or that of a removed node that has stopped, which will never replace it.
    */
   #chooseView(): void {
-    const views = [...this.nodes.values()].flatMap(({ id, report, view }) => {
+    const views = [...this.nodes.values()].flatMap(({ id, report, view, isViewLost }) => {
       const isMember = view?.ring.nodes.some((node) => node.id === id);
-      return view && (isMember || report?.node) ? view : [];
+      return view && !isViewLost && (isMember || report?.node) ? view : [];
     });
     const [newest] = views.sort((a, b) => b.revision - a.revision);
     if (newest && (newest.revision > 0 || !this.view)) this.view = newest;
@@ -343,7 +345,7 @@ export class Reports {
   #forgetDisk(observed: Observed): void {
     observed.key &&= { ...observed.key, copies: [] };
     observed.page = undefined;
-    observed.view = null;
+    observed.isViewLost = true;
     this.#chooseView();
   }
 
@@ -360,7 +362,7 @@ export class Reports {
     observed.key = node.named[0] ?? null;
     observed.named = node.named;
     observed.page = report.page;
-    observed.view = node.view ?? observed.view;
+    if (node.view) Object.assign(observed, { view: node.view, isViewLost: false });
     for (const { id = 0, name } of node.view?.ring.nodes ?? []) this.names.set(id, name);
     if (node.view) this.#chooseView();
     const steps = this.observer.onObservation(
