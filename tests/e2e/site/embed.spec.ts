@@ -48,12 +48,12 @@ test('a frame that can hold no real node says what to do instead', async ({ page
 test('an element chooses its layout by the width within its borders', async ({ page, context }) => {
   await strict(context);
   await page.goto('/course');
-  const tabs = ring(page, 'wide').getByRole('tab', { name: 'Actions' });
+  const tabs = ring(page, 'second').getByRole('tab', { name: 'Actions' });
   for (const [width, count] of [
     [719, 1],
     [720, 0],
   ]) {
-    await ring(page, 'wide').evaluate((element, px) => {
+    await ring(page, 'second').evaluate((element, px) => {
       const box = { boxSizing: 'content-box', border: '10px solid', width: `${px}px` };
       Object.assign(element.style, box);
     }, width);
