@@ -247,7 +247,7 @@ export class Witness {
   madeBy(write: OpView): Version[] {
     const versionsIn = (nodes: Nodes) => copiesIn(nodes, write.key).flatMap((it) => it.versions);
     const old = versionsIn(this.at(write.started_ms - MARGIN_MS));
-    const writes = this.ops.filter((op) => op !== write && op.kind !== 'get');
+    const writes = this.ops.filter(({ id, kind }) => id !== write.id && kind !== 'get');
     const others = writes.flatMap(({ versions }) => versions);
     // If equal writes overlap, only the engine knows whose further coordinator has made a version.
     const isOfOther = (one: Version): boolean =>
