@@ -52,7 +52,7 @@ test('an element chooses its layout by the width within its borders', async ({ p
   for (const [width, count] of [
     [719, 1],
     [720, 0],
-  ]) {
+  ] as const) {
     await ring(page, 'second').evaluate((element, px) => {
       const box = { boxSizing: 'content-box', border: '10px solid', width: `${px}px` };
       Object.assign(element.style, box);
