@@ -43,7 +43,7 @@ use crate::host::trace::Trace;
 use crate::node::{Node, NodeView};
 use crate::protocol::config::Config;
 use crate::protocol::message::{Admin, Control, Input, Message, Notice, Outbox, Recovered, Write};
-use crate::wire::journal;
+use crate::wire::journal::{self, JournalEnd};
 use crate::wire::probe::Repairs;
 use crate::wire::refusal::Fullness;
 use crate::wire::{self, Body, Frame, RingId};
@@ -163,10 +163,11 @@ impl Host {
         now: Now,
         seed: u64,
     ) -> Result<Host, BadStart> {
-        Host::open_with_founders(start, zone, journal, now, seed, &[])
+        Host::open_with_founders(start, zone, journal, now, seed, &[], None)
     }
 
     /// Like [`Host::open_in_zone`]. A ring that this node founds has all `founders` as its first members.
+    /// A journal that ends before `clean_stop` is damaged.
     pub(crate) fn open_with_founders(
         mut start: Start,
         zone: &str,
@@ -174,12 +175,17 @@ impl Host {
         now: Now,
         seed: u64,
         founders: &[Founder],
+        clean_stop: Option<JournalEnd>,
     ) -> Result<Host, BadStart> {
         start.check()?;
         check_zone(zone)?;
         let me = wire::node_id(&start.ring, &start.name);
         let ring = RingId::of(&start.ring, &start.secret);
         let mut read = journal::recover(journal, ring, me).map_err(BadStart::Journal)?;
+        if clean_stop.is_some_and(|end| end.is_missing_from(&read)) {
+            read.damaged_at.get_or_insert(read.kept);
+            read.kept = journal.len();
+        }
         let (damaged_at, is_damaged) = (read.damaged_at, read.damaged_at.is_some());
         if read.kept == 0 {
             read.format = read.format.successor(seed, ring, me);
@@ -346,9 +352,6 @@ impl Host {
 
     fn on_node_message(&mut self, now: Now, from: NodeId, message: Message) {
         self.counts.taken += 1;
-        if matches!(message, Message::Join { .. }) && self.defers_joins(now) {
-            return;
-        }
         self.note_sender(from);
         if let Message::View { view, .. } = &message {
             self.on_surveyed_view(now, from, view);

@@ -1,5 +1,6 @@
 //! Rings of hosts, for the operations that the crate does not export. Disks are instantaneous.
 
+mod clean_stop;
 mod founding;
 mod introductions;
 mod observer;
@@ -79,8 +80,15 @@ impl Ring {
     /// Starts a node on empty storage.
     fn start(&mut self, at: usize, founding: Founding, founders: usize) {
         let (start, founders) = (options(at, founding), unzoned(&NAMES[..founders]));
-        let host =
-            Host::open_with_founders(start, "", &[], self.clock(), self.rng.next_u64(), &founders);
+        let host = Host::open_with_founders(
+            start,
+            "",
+            &[],
+            self.clock(),
+            self.rng.next_u64(),
+            &founders,
+            None,
+        );
         self.hosts[at] = Some(host.expect("the options are valid"));
     }
 

@@ -34,6 +34,8 @@ pub struct PeerOptions {
     pub zone: String,
     /// The zones of the ring's founders, in their order.
     pub founder_zones: Vec<String>,
+    /// Where the journal ended at the node's last clean stop. Empty if that is not known.
+    pub clean_stop: String,
 }
 
 object! {
@@ -48,6 +50,7 @@ object! {
         zone: Option<String> = default,
         founder_zones: Option<Vec<String>> = default,
         letter_tokens: bool = default,
+        clean_stop: String = default,
     }
 }
 
@@ -114,6 +117,7 @@ impl PeerOptions {
             partitioning,
             zone: zone.unwrap_or_default(),
             founder_zones: founder_zones.unwrap_or_default(),
+            clean_stop: form.clean_stop,
         })
     }
 }

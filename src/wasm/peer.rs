@@ -69,8 +69,9 @@ impl Peer {
         };
         let seed = getrandom::u64().map_err(said)?;
         let founders = zones::paired(founders, options.founder_zones);
-        let host =
-            Host::open_with_founders(start, &options.zone, journal, clock::now(), seed, &founders);
+        let (zone, now) = (&options.zone, clock::now());
+        let clean_stop = wire::journal::JournalEnd::parse(&options.clean_stop);
+        let host = Host::open_with_founders(start, zone, journal, now, seed, &founders, clean_stop);
         Ok(Peer { host: host.map_err(said)?, dialled: None })
     }
 
@@ -95,6 +96,12 @@ impl Peer {
     #[wasm_bindgen(js_name = journalDamagedAt)]
     pub fn journal_damaged_at(&self) -> Option<f64> {
         self.host.damaged_at().map(|at| at as f64)
+    }
+
+    /// Returns the option `clean_stop` for the next start, if the node stops now.
+    #[wasm_bindgen(js_name = journalEnd)]
+    pub fn journal_end(&self) -> Option<String> {
+        self.host.journal_end().map(|end| end.to_string())
     }
 
     /// Begins a check of the journal. Returns false if there is nothing to check.

@@ -6,7 +6,7 @@
 import { bundleNode, bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
 import { dist } from '../../tools/lib/paths.mjs';
 import { folder, Program, sleep } from '../edge/support/programs.mjs';
-import { freePort, SECRET } from '../edge/support/ring.mjs';
+import { Client, freePort, SECRET } from '../edge/support/ring.mjs';
 import { launchChromium } from './site.mjs';
 
 const SETTLE_MS = 20_000;
@@ -97,6 +97,7 @@ export async function measure() {
         site: dist,
       });
       t.after(() => runtime.dispose());
+      await new Client(`${url}/rings/edge`).found();
       return await use(t, url);
     } finally {
       for (const end of ends) await end();

@@ -73,6 +73,7 @@ async function threeProcesses(t, program) {
     await new Program(t, process.execPath, [program, ...flags], env).said(/Node \S+ at/);
     urls.push(`http://${at}/rings/bench`);
   }
+  await new Client(urls[0]).found();
   for (const url of urls) await new Client(url).whole(3);
   const places = urls.map((url) => `${url}/keys/`);
   const sockets = urls.map((url) => `${url.replace('http', 'ws')}/socket`);

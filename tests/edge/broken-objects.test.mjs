@@ -15,7 +15,7 @@ async function deployment(t) {
   const script = await bundleWorker('tests/edge/support/abort-worker.ts', 'deployment');
   const data = folder(t);
   return async (variables, work) => {
-    const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', GRACE_MS: '0', CONFIG, ...variables };
+    const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', CONFIG, ...variables };
     const { runtime, url } = await startWorkerd({ script, folder: data, bindings });
     const at = (name) => new Client(`${url}/nodes/${name}/rings/edge`);
     const sql = async (name, body) => {
@@ -29,6 +29,7 @@ async function deployment(t) {
 test('a damaged or missing row in each journal loses no key', async (t) => {
   const [run, NODES] = [await deployment(t), 'A,B,C'];
   await run({ NODES }, async ({ any, sql }) => {
+    await any.found();
     await ring(any, ['health', '--wait', '60']);
     for (const key of KEYS) await any.ask('PUT', `/keys/${key}?w=3`, { body: key });
     const rowOf = (key) => `WHERE instr(bytes, CAST('${key}' AS BLOB))`;
@@ -47,6 +48,7 @@ test('a damaged or missing row in each journal loses no key', async (t) => {
 test('requests and new nodes go around objects that cannot start or respond', async (t) => {
   const run = await deployment(t);
   await run({ NODES: 'A,B,C,D,E' }, async ({ any, sql }) => {
+    await any.found();
     await ring(any, ['health', '--wait', '60']);
     await sql('A', 'UPDATE journal SET bytes = randomblob(50)');
   });

@@ -70,7 +70,7 @@ const HOSTS = {
     await one.start();
     return one.client.url;
   },
-  workerd: async (t) => `${await workerd(t)}/rings/edge`,
+  workerd: async (t) => (await new Client(`${await workerd(t)}/rings/edge`).found()).url,
 };
 
 for (const [host, start] of Object.entries(HOSTS)) {

@@ -7,10 +7,9 @@ import { before, test } from 'node:test';
 import { WebSocket } from 'ws';
 import { bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
 import { inRoot } from '../../tools/lib/paths.mjs';
-import { Member } from './support/members.mjs';
 import { ring, statusWhen } from './support/operator.mjs';
 import { folder } from './support/programs.mjs';
-import { Client, freePort, SECRET } from './support/ring.mjs';
+import { Client, SECRET } from './support/ring.mjs';
 
 let script;
 before(async () => {
@@ -21,7 +20,6 @@ async function deploy(t, variables = {}) {
   const bindings = {
     DYNAMO_SECRET: SECRET,
     RING: 'edge',
-    GRACE_MS: '0',
     NODES: 'A,B,C',
     ORIGINS: '',
     ...variables,
@@ -29,6 +27,7 @@ async function deploy(t, variables = {}) {
   const { runtime, url } = await startWorkerd({ script, folder: folder(t), bindings });
   t.after(() => runtime.dispose());
   const clients = ['A', 'B', 'C'].map((name) => new Client(`${url}/nodes/${name}/rings/edge`));
+  await clients[0].found();
   for (const client of clients) await client.whole(3);
   return { url, clients, client: clients[0] };
 }
@@ -63,42 +62,13 @@ test('a put costs about one row on each replica', async (t) => {
   assert.ok(perPut >= 3 && perPut < 4, `${perPut} rows per put`);
 });
 
-test('wiped objects do not report the keys of a process as missing', async (t) => {
-  const port = await freePort();
-  const client = new Client(`http://127.0.0.1:${port}/nodes/B/rings/edge`);
-  const start = async (GRACE_MS) => {
-    const ADDRESS = `http://127.0.0.1:${port}`;
-    const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', NODES: 'A,B', ADDRESS, GRACE_MS };
-    return (await startWorkerd({ script, port, folder: folder(t), bindings })).runtime;
-  };
-  let runtime = await start('0');
-  t.after(() => runtime.dispose());
-  const options = { ring: 'edge', port: await freePort(), data: folder(t), join: port };
-  const member = new Member(t, 'N', options);
-  await member.start();
-  await client.whole(3);
-  assert.equal((await client.ask('PUT', '/keys/k?w=3', { body: 'old' })).status, 204);
-  await member.process.stop();
-  await runtime.dispose();
-
-  // The delay ends when N connects, so a long one only keeps a slow machine from failing the test.
-  runtime = await start('60000');
-  await statusWhen(client, ({ members }) => members.length === 2);
-  const read = client.get('k');
-  await member.start();
-  const { status, text } = await read;
-  assert.ok(text === 'old' || status >= 503, `${status} ${text}`);
-  await statusWhen(client, ({ keys, is_refilling }) => keys > 1 && !is_refilling);
-  assert.equal((await client.get('k')).text, 'old');
-  assert.equal((await client.get('missing')).status, 404);
-});
-
 test('a new object gets the settings that CONFIG no longer names', async (t) => {
   const data = folder(t);
   const start = async (NODES, CONFIG) => {
-    const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', GRACE_MS: '0', NODES, CONFIG };
+    const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', NODES, CONFIG };
     const { runtime, url } = await startWorkerd({ script, folder: data, bindings });
     const client = new Client(`${url}/nodes/${NODES.at(-1)}/rings/edge`);
+    await client.found();
     const count = NODES.split(',').length;
     const isJoined = ({ members }) => members.length === count;
     return statusWhen(client, isJoined).finally(() => runtime.dispose());

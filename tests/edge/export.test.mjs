@@ -220,14 +220,14 @@ test('a ring is copied to workerd with another N; an incomplete export fails', a
   assert.match((await ring(client, ['export', file])).stderr, /Exported 1,219 keys/);
   const exported = readFileSync(file, 'utf8');
 
-  const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', GRACE_MS: '0', NODES: 'A,B,C' };
+  const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', NODES: 'A,B,C' };
   const { runtime, url } = await startWorkerd({
     script: await bundleWorker(),
     folder: folder(t),
     bindings,
   });
   t.after(() => runtime.dispose());
-  const edge = new Client(`${url}/rings/edge`);
+  const edge = await new Client(`${url}/rings/edge`).found();
   const objects = [...'ABC'].map((name) => new Client(`${url}/nodes/${name}/rings/edge`));
   await settled(objects);
   await ring(edge, ['import', file]);

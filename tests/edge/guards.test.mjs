@@ -5,7 +5,6 @@ import { once } from 'node:events';
 import { cpSync, readdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { describe, test } from 'node:test';
-import { NO_GRACE } from './support/members.mjs';
 import { statusWhen, tryRing } from './support/operator.mjs';
 import { folder, Program, until } from './support/programs.mjs';
 import { Client, freePort, SECRET } from './support/ring.mjs';
@@ -64,12 +63,13 @@ for (const [task, host] of Object.entries(HOSTS)) {
     const client = new Client(`http://127.0.0.1:${port}/rings/edge`);
     const direct = [process.execPath, ...host.nodeArgs, 'tools/run.mjs', task];
     const run = (flags = [], [command, ...args] = direct) => {
-      const env = { DYNAMO_SECRET: SECRET, DYNAMO_TIMERS: NO_GRACE };
+      const env = { DYNAMO_SECRET: SECRET };
       return new Program(t, command, [...args, ...host.flags(port), '--data', data, ...flags], env);
     };
     const start = async (...options) => {
       const program = run(...options);
       await program.said(/Try:/, 300_000);
+      await client.found();
       await statusWhen(client, ({ problem }) => !problem);
       return program;
     };

@@ -67,7 +67,7 @@ test('hostile requests and sockets harm nobody', async (t) => {
   const args = [await bundleNode(), ...flags, ...alone];
   const program = new Program(t, process.execPath, args, { DYNAMO_SECRET: SECRET });
   await program.said(/Node A at/);
-  const client = new Client(`http://127.0.0.1:${port}/rings/ducks`);
+  const client = await new Client(`http://127.0.0.1:${port}/rings/ducks`).found();
   for (const [what, pieces] of Object.entries(HOSTILE)) {
     for (const isReset of [false, true]) {
       await send(port, pieces, isReset);

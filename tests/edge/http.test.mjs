@@ -23,14 +23,15 @@ async function spawned(t, command, runtime = []) {
   const args = [...runtime, programs.node, ...flags, ...alone];
   const program = new Program(t, command, args, { DYNAMO_SECRET: SECRET });
   await program.said(/Node A at/);
-  return { url: `http://${at}/rings/edge`, program };
+  const { url } = await new Client(`http://${at}/rings/edge`).found();
+  return { url, program };
 }
 
 const HOSTS = {
   Node: (t) => spawned(t, process.execPath),
   Deno: (t) => spawned(t, denoProgram(), ['run', '--allow-all']),
   async workerd(t) {
-    const more = { RING: 'edge', GRACE_MS: '0', NODES: 'A', CONFIG: JSON.stringify(ALONE) };
+    const more = { RING: 'edge', NODES: 'A', CONFIG: JSON.stringify(ALONE) };
     const bindings = { DYNAMO_SECRET: SECRET, ...more };
     const { runtime, url } = await startWorkerd({
       script: programs.worker,
@@ -38,7 +39,7 @@ const HOSTS = {
       bindings,
     });
     t.after(() => runtime.dispose());
-    return { url: `${url}/nodes/A/rings/edge` };
+    return { url: (await new Client(`${url}/nodes/A/rings/edge`).found()).url };
   },
 };
 

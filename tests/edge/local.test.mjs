@@ -49,7 +49,7 @@ test('workerd serves the page and nothing beside it, from folders with any name'
   for (const path of ['/assets/', '/missing.js', '/..%2Fsecret', '/%00', '/%ff']) {
     assert.equal((await fetch(url + path)).status, 404, path);
   }
-  const { text } = await new Client(`${url}/rings/edge`).ask('GET', '/members');
+  const { text } = await (await new Client(`${url}/rings/edge`).found()).ask('GET', '/members');
   assert.equal(JSON.parse(text).zones[0].name, 'Zürich');
 });
 
@@ -82,6 +82,7 @@ test('a folder of release 0.13.0 opens with its keys, and its classes stay in pl
 test('the printed link and examples leave out a removed node', async (t) => {
   const data = folder(t);
   const first = await startEdge(t, data, ['--nodes', '4'], { DYNAMO_SECRET: SECRET });
+  await first.client.found();
   await first.client.whole(4);
   await ring(first.client, ['remove', 'A']);
   await first.program.stop();

@@ -116,6 +116,7 @@ async function workerd(t) {
   const script = await bundleWorker();
   const { runtime, url } = await startWorkerd({ script, folder: folder(t), bindings });
   t.after(() => runtime.dispose());
+  await new Client(`${url}/rings/${RING}`).found();
   return { rooms: url, node: url };
 }
 
@@ -126,6 +127,7 @@ async function node(t) {
   const args = [await bundleNode(), ...ring, '--listen', '127.0.0.1:0', '--data', folder(t)];
   const program = new Program(t, process.execPath, args, { DYNAMO_SECRET: SECRET });
   const [address] = await program.said(/127\.0\.0\.1:\d+/);
+  await new Client(`http://${address}/rings/${RING}`).found();
   return { rooms: `http://127.0.0.1:${port}`, node: `http://${address}` };
 }
 

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { cpSync, rmSync } from 'node:fs';
 import { test } from 'node:test';
-import { Member, NO_GRACE, ringOf, SUSPECT_SOON } from './support/members.mjs';
+import { Member, ringOf, SUSPECT_SOON } from './support/members.mjs';
 import { baseOf, ring, settled, statusWhen, tryRing } from './support/operator.mjs';
 import { folder } from './support/programs.mjs';
 import { freePort, read } from './support/ring.mjs';
@@ -83,7 +83,6 @@ test('a node that was started without --join joins if it is empty, or says why n
       port: await freePort(),
       data: folder(t),
       flags: own,
-      timers: NO_GRACE,
     });
     await one.start();
     return one.configure({ join: members[0].port, flags });

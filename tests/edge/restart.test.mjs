@@ -40,7 +40,6 @@ class Deployment {
     const bindings = {
       DYNAMO_SECRET: SECRET,
       RING: 'edge',
-      GRACE_MS: '0',
       NODES,
       TOLD,
       ...SOON,
@@ -53,6 +52,12 @@ class Deployment {
       return new Client(`${url}/nodes/${name}/rings/${bindings.RING}`);
     });
     return this.clients;
+  }
+
+  async found(NODES, more) {
+    const clients = await this.start(NODES, more);
+    await clients[0].found();
+    return clients;
   }
 
   /** Waits until alarms have come to so many objects. */
@@ -84,7 +89,7 @@ async function assertReads(clients, key, value) {
 
 test('a ring whose nodes are started by their alarms is the ring that it was', async (t) => {
   const edge = new Deployment(t);
-  const [a] = await edge.start('A,B,C');
+  const [a] = await edge.found('A,B,C');
   await edge.whole();
   assert.equal((await a.put('k', 'v')).status, 204);
   for (let round = 0; round < 2; round++) {
@@ -102,7 +107,7 @@ test('a ring whose nodes are started by their alarms is the ring that it was', a
 
 test('a node that ends while nobody asks is back by its alarm, and knows who it is', async (t) => {
   const edge = new Deployment(t);
-  const [a] = await edge.start('A', { CONFIG: '{"n":1,"r":1,"w":1}' });
+  const [a] = await edge.found('A', { CONFIG: '{"n":1,"r":1,"w":1}' });
   assert.equal((await a.put('k', 'v')).status, 204);
   assert.equal((await a.ask('POST', '/abort')).status, 504);
   const ended = Date.now();
@@ -117,12 +122,12 @@ test('a node that ends while nobody asks is back by its alarm, and knows who it 
 
 test('a longer list of nodes, a shorter one and another ring leave the data whole', async (t) => {
   const edge = new Deployment(t);
-  const [first] = await edge.start('A,B,C');
+  const [first] = await edge.found('A,B,C');
   await edge.whole();
   assert.equal((await first.put('k', 'v')).status, 204);
   await edge.stop();
-  // The first of a list founds a ring, but not where there is one.
-  await assertReads(await edge.start('D,A,B,C'), 'k', 'v');
+  // `ring init` asks the first of a list, which founds no ring where there is one.
+  await assertReads(await edge.found('D,A,B,C'), 'k', 'v');
   await edge.whole();
   await edge.stop();
   // D is no longer in the list, and its alarm starts nobody.
@@ -130,7 +135,7 @@ test('a longer list of nodes, a shorter one and another ring leave the data whol
   await edge.alarmed(4);
   await assertReads(edge.clients, 'k', 'v');
   await edge.stop();
-  const [other] = await edge.start('A,B,C', { RING: 'other' });
+  const [other] = await edge.found('A,B,C', { RING: 'other' });
   await edge.whole();
   assert.equal((await other.get('k')).status, 404);
   await edge.stop();

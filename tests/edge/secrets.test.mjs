@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { test } from 'node:test';
 import { inRoot } from '../../tools/lib/paths.mjs';
-import { Member, NO_GRACE, nodeProgram, ringOf } from './support/members.mjs';
+import { Member, nodeProgram, ringOf } from './support/members.mjs';
 import { folder, Program, until } from './support/programs.mjs';
 import { Client, freePort, SECRET } from './support/ring.mjs';
 
@@ -38,8 +38,7 @@ for (const [runtime, launcher] of Object.entries(LAUNCHERS)) {
     const [data, port] = [folder(t), await freePort()];
     const file = `${data}/secret`;
     const { args, members } = await launcher(data, port);
-    const start = (DYNAMO_SECRET) =>
-      new Program(t, process.execPath, args, { DYNAMO_SECRET, DYNAMO_TIMERS: NO_GRACE });
+    const start = (DYNAMO_SECRET) => new Program(t, process.execPath, args, { DYNAMO_SECRET });
     const refused = async (secret, message) => {
       const program = start(secret);
       await program.said(message, 120_000);
@@ -49,6 +48,7 @@ for (const [runtime, launcher] of Object.entries(LAUNCHERS)) {
 
     const first = start(SECRET.toUpperCase());
     await first.said(/Try:/, 120_000);
+    await client.found();
     await client.whole(members);
     assert.equal((await client.put('k', 'milk')).status, 204);
     await first.stop();
@@ -123,20 +123,20 @@ test('a wrong secret does not displace the copy of a node that has lost its jour
     await b.client.whole(2);
   }
 
-  // Without --join, the node founds an empty ring under the wrong secret.
+  // Without --join, the node waits under the wrong secret.
   await b.process.stop();
   rmSync(`${b.data}/journal`);
   await b.configure({ join: undefined, flags: [...ALONE, '--secret-file', wrong] }).start();
-  await b.process.said(/founds/);
+  await b.process.said(/waits for its ring/);
   await b.process.stop();
   await b.configure({ join: a.port, flags: ALONE }).start();
   await b.client.whole(2);
 
-  // If it is killed instead, that ring's journal stays, and the error says what to do.
+  // If it is killed instead, its journal stays, and the error says what to do.
   await b.process.stop();
   rmSync(`${b.data}/journal`);
   await b.configure({ join: undefined, flags: [...ALONE, '--secret-file', wrong] }).start();
-  await new Client(b.client.url, WRONG).put('k', 'milk');
+  await until(() => statSync(`${b.data}/journal`).size > 0, 30_000, 'the first append');
   await b.process.kill();
   b.configure({ join: a.port, flags: ALONE });
   await assert.rejects(b.start(), /move it out of the data folder/);

@@ -47,7 +47,7 @@ function nodeHello(secret, options) {
  * @param {Record<string, string>} [variables]
  */
 async function deploy(t, variables, data = folder(t)) {
-  const ring = { DYNAMO_SECRET: SECRET, RING: 'edge', GRACE_MS: '0', NODES: 'A,B,C' };
+  const ring = { DYNAMO_SECRET: SECRET, RING: 'edge', NODES: 'A,B,C' };
   const bindings = { ...ring, ...variables };
   const { runtime, url } = await startWorkerd({ script, folder: data, bindings });
   let disposed;
@@ -135,7 +135,7 @@ test('the 129th silent socket replaces the oldest, and a client still gets in', 
 
 test('sockets without the secret do not keep a ring awake', async (t) => {
   const edge = await deploy(t, { AWAKE_MS: '3000' });
-  await edge.client.view();
+  await edge.client.found();
   await edge.when(({ isRunning }) => isRunning);
   const isAsleep = async () => {
     await edge.open();
@@ -148,6 +148,7 @@ test('sockets without the secret do not keep a ring awake', async (t) => {
 
 test('a ring sleeps despite health checks, and wakes with its data and no suspicion', async (t) => {
   const edge = await deploy(t, { AWAKE_MS: '4000' });
+  await edge.client.found();
   await edge.client.whole(3);
   assert.equal((await edge.client.put('k', 'before the sleep')).status, 204);
   const isAsleep = async () => {
@@ -180,7 +181,7 @@ test('a node with the secret wakes a ring that has other than the default settin
 
 test('a handshake survives when the ring falls asleep in the middle of it', async (t) => {
   const edge = await deploy(t, { AWAKE_MS: '2000' });
-  await edge.client.view();
+  await edge.client.found();
   const { socket } = await edge.open();
   const beforeProof = edge.asleep;
   const welcome = await shakeHands(socket, SECRET, observerHello(1), { beforeProof });
@@ -191,6 +192,7 @@ test('a handshake survives when the ring falls asleep in the middle of it', asyn
 test('nodes that their alarms restart keep the deadline that they had', async (t) => {
   const data = folder(t);
   const first = await deploy(t, { AWAKE_MS: '10000', ALARM_MS: '300' }, data);
+  await first.client.found();
   await first.client.whole(3);
   await first.stop();
   const edge = await deploy(t, { ...STAGGERED, ALARM_MS: '300' }, data);
@@ -202,6 +204,7 @@ test('nodes that their alarms restart keep the deadline that they had', async (t
 test('a node that starts after the deadline does not wake its siblings', async (t) => {
   const data = folder(t);
   const first = await deploy(t, { AWAKE_MS: '2000' }, data);
+  await first.client.found();
   await first.client.whole(3);
   await first.asleep();
   await first.stop();
@@ -234,6 +237,7 @@ test('an observer of one node keeps all nodes running until it leaves', async (t
 
 test('reads store no new deadline while most of its time is left', async (t) => {
   const edge = await deploy(t, { AWAKE_MS: '600000', ALARM_MS: '600000' });
+  await edge.client.found();
   await edge.client.whole(3);
   assert.equal((await edge.client.put('k', 'v')).status, 204);
   const deadlines = async () => (await edge.probes()).map(({ deadline }) => deadline);
@@ -251,6 +255,7 @@ test('reads store no new deadline while most of its time is left', async (t) => 
 async function storedRing(t, NODES, keys) {
   const data = folder(t);
   const first = await deploy(t, { NODES, AWAKE_MS: '3000' }, data);
+  await first.client.found();
   await first.client.whole(NODES.split(',').length);
   for (const key of keys) assert.equal((await first.client.put(key, key)).status, 204);
   await first.asleep();

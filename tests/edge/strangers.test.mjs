@@ -6,7 +6,6 @@ import { WebSocket } from 'ws';
 import { bundleNode, bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
 import { startPeer } from '../wasm/support/load.mjs';
 import { shakeHands } from './support/handshake.mjs';
-import { NO_GRACE } from './support/members.mjs';
 import { folder, Program, until } from './support/programs.mjs';
 import { Client, freePort, SECRET } from './support/ring.mjs';
 
@@ -23,16 +22,18 @@ const HOSTS = {
   async Node(t) {
     const at = `127.0.0.1:${await freePort()}`;
     const flags = ['--ring', 'edge', '--name', 'A', '--listen', at, '--data', folder(t)];
-    const env = { DYNAMO_SECRET: SECRET, DYNAMO_TIMERS: NO_GRACE };
+    const env = { DYNAMO_SECRET: SECRET };
     const program = new Program(t, process.execPath, [programs.node, ...flags], env);
     await program.said(/Node A at/);
+    await new Client(`http://${at}/rings/edge`).found();
     return `${at}/rings/edge`;
   },
   async workerd(t) {
-    const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', GRACE_MS: '0', NODES: 'A' };
+    const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', NODES: 'A' };
     const script = programs.worker;
     const { runtime, url } = await startWorkerd({ script, folder: folder(t), bindings });
     t.after(() => runtime.dispose());
+    await new Client(`${url}/rings/edge`).found();
     return `${url.replace('http://', '')}/nodes/A/rings/edge`;
   },
 };

@@ -97,9 +97,12 @@ test('an edge ring keeps last write wins across a restart, and loses writes', as
   };
   const data = folder(t);
   await assert.rejects(start('--quorum', 'all'), /--quorum: found all, allowed sloppy, strict/);
-  await (await start('--versioning', 'last-write-wins')).stop();
-  await start();
   const client = new Client(`http://127.0.0.1:${port}/nodes/A/rings/edge`);
+  const first = await start('--versioning', 'last-write-wins');
+  await client.found();
+  await client.whole(5);
+  await first.stop();
+  await start();
   const report = await stress(client, '--seconds', '6', '--faults', 'partition');
   assert.equal(report.settings.versioning, 'last-write-wins');
   assert.deepEqual([report.code, report.lost > 0], [1, true]);

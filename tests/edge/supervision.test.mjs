@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs';
 import { request } from 'node:http';
 import { test } from 'node:test';
 import { inRoot } from '../../tools/lib/paths.mjs';
-import { Member, NO_GRACE } from './support/members.mjs';
+import { Member } from './support/members.mjs';
 import { baseOf, statusWhen } from './support/operator.mjs';
 import { folder, until } from './support/programs.mjs';
 import { freePort, SECRET } from './support/ring.mjs';
@@ -15,7 +15,7 @@ const POSIX = { skip: process.platform === 'win32' && 'Windows has no such signa
 
 async function started(t, timers = '', runtime = undefined) {
   const options = { port: await freePort(), data: folder(t), flags: ['--n', '1'] };
-  const member = new Member(t, 'A', { ...options, timers: `${NO_GRACE},${timers}` });
+  const member = new Member(t, 'A', { ...options, timers });
   await member.start(runtime);
   await statusWhen(member.client, ({ problem }) => !problem);
   return member;

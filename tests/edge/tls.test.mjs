@@ -47,7 +47,6 @@ const FOUNDERS = {
       RING,
       NODES: 'A',
       ADDRESS,
-      GRACE_MS: '0',
     };
     const script = await bundleWorker();
     const { runtime } = await startWorkerd({ script, port, folder: folder(t), bindings });
@@ -60,7 +59,7 @@ for (const [runtime, found] of Object.entries(FOUNDERS)) {
     const port = await freePort();
     const { at, trust: env } = await tlsProxy(t, port);
     await found(t, port, `https://${at}`);
-    const a = new Client(`http://127.0.0.1:${port}/rings/${RING}`);
+    const a = await new Client(`http://127.0.0.1:${port}/rings/${RING}`).found();
     const b = await node(t, 'B', ['--join', `https://${at}`], { env });
     const c = await node(t, 'C', ['--join', `wss://${at}/rings/${RING}/socket`], { env });
     for (const client of [a, b.client, c.client]) await client.whole(3);
@@ -75,6 +74,7 @@ test('a node reports an untrusted certificate and a port without TLS', async (t)
   const port = await freePort();
   const { at } = await tlsProxy(t, port);
   const a = await node(t, 'A', [], { port });
+  await a.client.found();
   const b = await node(t, 'B', ['--join', `wss://${at}`, '--join', `wss://127.0.0.1:${port}`]);
   await b.program.said(/cannot join through .*certificate was rejected.*NODE_EXTRA_CA_CERTS/);
   await b.program.said(/cannot join through .*does this port serve TLS/);

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Member, NO_GRACE, ringOf, SUSPECT_SOON } from './support/members.mjs';
+import { Member, ringOf, SUSPECT_SOON } from './support/members.mjs';
 import { ring, statusWhen, tryRing } from './support/operator.mjs';
 import { folder } from './support/programs.mjs';
 import { freePort } from './support/ring.mjs';
 
 test('kept tombstones are counted apart, and are no siblings', async (t) => {
-  const timers = `${NO_GRACE},reap_after_ms=1000`;
+  const timers = 'reap_after_ms=1000';
   const a = new Member(t, 'A', {
     port: await freePort(),
     data: folder(t),

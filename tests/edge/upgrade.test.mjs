@@ -170,7 +170,7 @@ test('on workerd, a ring with hints and an unfinished join loses nothing', async
     await runtime?.dispose();
     runtime = undefined;
     const NODES = [...names].join();
-    const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', GRACE_MS: '0', NODES };
+    const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', NODES };
     const started = await (release === 'last'
       ? startReleased({ ...released, folder: data, bindings })
       : startWorkerd({ script, folder: data, bindings }));

@@ -29,7 +29,6 @@ async function ring(t, { script = programs.worker, more = {} } = {}) {
   const bindings = {
     DYNAMO_SECRET: SECRET,
     RING: 'edge',
-    GRACE_MS: '0',
     NODES: NODES.join(','),
     ...more,
   };
@@ -37,6 +36,7 @@ async function ring(t, { script = programs.worker, more = {} } = {}) {
   t.after(() => runtime.dispose());
   const names = bindings.NODES.split(',');
   const clients = names.map((name) => at(url, name));
+  await clients[0].found();
   for (const client of clients) await client.whole(names.length);
   return { url, clients };
 }

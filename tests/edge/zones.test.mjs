@@ -79,9 +79,9 @@ test('a founder that has lost its disk forms no second ring with its neighbour',
   for (const { process } of [a, b, c]) await process.kill();
   for (const member of [a, c]) {
     rmSync(member.data, { recursive: true });
-    await member.configure({ timers: `${TIMERS},grace_ms=600000` }).start();
+    await member.start();
   }
-  await c.process.said(/still waiting for .* to admit this node/, 60_000);
+  await c.process.said(/No node that it reaches has a ring.*ring init/, 60_000);
   assert.equal((await c.client.get(KEYS[0])).status, 503);
   await b.start();
   await ring(c.client, WAIT);
@@ -103,6 +103,7 @@ test('Durable Objects lose a zone with its disks, and their folder keeps the zon
   const any = new Client(`http://127.0.0.1:${port}/rings/edge`);
   const first = run('--zones', ZONES.join());
   await first.said(/Its zones are West \(A, D\), Central \(B, E\), East \(C, F\)\./, 240_000);
+  await any.found();
   await ring(any, WAIT);
   await update(at('B'), null, 'one');
   assert.match((await ring(any, WAIT)).stdout, SURVIVES);
@@ -123,6 +124,7 @@ test('Durable Objects lose a zone with its disks, and their folder keeps the zon
   assert.match(conflicting.out, /keeps its zones, West,Central,East/);
   rmSync(`${data}/objects`, { recursive: true });
   await run('--nodes', '7').said(/Try:/, 240_000);
+  await any.found();
   const status = await statusWhen(any, ({ members }) => members.length === 7);
   assert.deepEqual(layoutOf(status), ['Central: B,E', 'East: C,F', 'West: A,D,G']);
 });

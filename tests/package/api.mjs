@@ -40,6 +40,7 @@ export function apiTests(folder, run) {
       await programs.at(-1).said(/Node \S+ at/);
       nodes.push(address);
     }
+    await new HttpClient(`http://${nodes[0]}/rings/shop`).found();
     for (const node of nodes) await new HttpClient(`http://${node}/rings/shop`).whole(size);
     return { nodes, programs };
   }

@@ -409,9 +409,6 @@ export class Visit {
     await scheduler.pass(5_000);
     expect(this.narration()).toMatchObject({ statement: { is: 'disconnected' } });
     expect(this.narration().action).toBeUndefined();
-    // On workerd, the first node founds the ring if none of the others is a member.
-    if (Object.values(this.truth().nodes).every(({ membership }) => membership === 'joining'))
-      machines[0].founders = machines.map(({ name }) => name);
     for (const machine of machines) machine.start();
     this.isServerUp = true;
     await scheduler.pass(4_000);

@@ -147,9 +147,11 @@ class Machine {
 /** A Node process, or a Durable Object, whose injected faults outlast a crash. */
 export class Server extends Machine {
   #faults;
+  /** The members that a killed Durable Object has stored. */
+  #former;
   #starts = 0;
 
-  /** `founders` found the ring with this node, and `seeds` are the nodes that it dials. */
+  /** With `founders`, its operator runs `ring init` at its next start. It dials the `seeds`. */
   constructor(world, name, { runtime, founders, seeds, allowsFaults = true }) {
     super(world, name);
     Object.assign(this, { runtime, founders, seeds, allowsFaults, address: addressOf(name) });
@@ -159,16 +161,24 @@ export class Server extends Machine {
     return this.runtime === 'durable-object';
   }
 
+  /** The stopped server loses all that it has stored. */
+  loseFolder() {
+    this.#faults = undefined;
+    this.#former = undefined;
+    return this.disk.cut(0);
+  }
+
   /** Does nothing if the server is running, or its folder was deleted. */
-  start({ zone: givenZone } = {}) {
+  start({ zone: givenZone, hasJoinFlag = true } = {}) {
     const { name, world, founders, address } = this;
     if (this.thread?.isEnded === false || !world.machines.includes(this)) return;
     const { config } = world;
     const thread = new Thread(world.scheduler, name);
     this.thread = thread;
-    // An operator gives a replaced founder `--join`, so it founds the ring only once.
     this.founders = undefined;
-    this.targets = this.seeds.map((seed) => ({
+    const isProcess = this.runtime === 'process';
+    this.lacksJoinFlag = isProcess && !hasJoinFlag;
+    this.targets = (this.lacksJoinFlag ? [] : this.seeds).map((seed) => ({
       name: seed,
       address: world.machine(seed)?.address ?? addressOf(seed),
     }));
@@ -177,30 +187,38 @@ export class Server extends Machine {
     const hasFlag = this.#starts++ % 2 === 0 || founders || this.keepsFaults || this.needsZone;
     const zone = givenZone ?? (hasFlag ? this.zone : undefined);
     return thread.run(async () => {
-      const founder_zones = founders?.map((founder) => world.zoneFor(founder) ?? '');
-      const own = { ...RING, name, address, config, zone, founder_zones };
-      const options = (mayFound) =>
-        JSON.stringify({ ...own, found: Boolean(founders) && mayFound });
+      const options = JSON.stringify({ ...RING, name, address, config, zone });
+      const founding = {
+        hasSeeds: isProcess && hasJoinFlag && !founders,
+        isSecretNew: false,
+        founders,
+        zones: new Map(founders?.map((founder) => [founder, world.zoneFor(founder) ?? ''])),
+      };
       const host = await PeerHost.start({
         ...RING,
         name,
         runtime: this.runtime,
         allowsFaults: this.allowsFaults,
-        make: (journal, mayFound) => Peer.withFounders(options(mayFound), journal, founders ?? []),
+        founding,
+        make: (journal) => new Peer(options, journal),
         packets: Peer,
         journal: this.disk,
         connect: dial,
         targets,
         siblingPaths: this.keepsFaults ? this.seeds.map((seed) => `/${seed}`) : [],
-        rejoins: this.runtime === 'process',
+        rejoins: isProcess && hasJoinFlag,
         faults: this.keepsFaults ? this.#faults : undefined,
         faultTarget: { store: (state) => (this.#faults = state) },
+        ...(this.keepsFaults && this.#former),
+        onKilled: (former) => (this.#former = former),
         defer,
         onTrap: this.onTrap,
         log: (line) => world.log(`${name}: ${line}`),
       });
       this.adopt(host, thread);
       world.network.listeners.set(address, { thread, accept: (one) => accept(host, one) });
+      if (founders)
+        host.operator.init(0).catch((error) => world.log(`ring init: ${error.message}`));
     });
   }
 }

@@ -168,6 +168,17 @@ export class Oracle {
     }
   }
 
+  /** Returns the N replicas of a key if all of them store it, and all disks have the same view. */
+  fullReplicasOf(key) {
+    const { machines, config } = this.world;
+    const disks = machines.map((machine) => ({ ...this.#copiesOn(machine), machine }));
+    const isDamaged = machines.some(({ disk }) => disk.hasLatentDamage);
+    if (isDamaged || disks.some(({ view }) => view !== disks[0].view)) return [];
+    const hasKey = ({ kept }) => [...kept].some((item) => this.writes.get(item)?.key === key);
+    const replicas = disks.filter(hasKey).map(({ machine }) => machine);
+    return replicas.length >= config.n ? replicas : [];
+  }
+
   /**
    * A node has just answered that the ring is healthy. Each write that was acknowledged before the
    * question, and that a running node still stores, must be in the journals of N replicas. The

@@ -72,7 +72,9 @@ export function attend({ world, oracle }) {
     const isGone = ({ address }) => serversOf(world).every((one) => one.address !== address);
     // It also logs that it needs its zone, if the ring does not remember it.
     machine.needsZone = machine.status().zone_error !== null;
-    const isAlone = machine.targets.length > 0 && machine.targets.every(isGone);
+    // One without `--join` gets it, if no member has found it by now.
+    const isAlone =
+      machine.lacksJoinFlag || (machine.targets.length > 0 && machine.targets.every(isGone));
     if (!isAlone && !machine.needsZone) continue;
     oracle.stop(machine);
     machine.start();
@@ -88,7 +90,7 @@ export function attend({ world, oracle }) {
   }
 }
 
-/** If no disk and no process remembers the ring, one server is started without `--join`. */
+/** If no disk and no process remembers the ring, nothing survives, and the operator founds a new one. */
 function foundAgain(world, oracle) {
   const [first] = serversOf(world);
   const isForgotten = world.machines.every((one) => one.status()?.members.length === 0);

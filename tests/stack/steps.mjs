@@ -10,6 +10,7 @@ import { dial } from '../../www/src/engine/peer/socket';
 import { addItem, bytesOf, DEFAULTS, direct, throughPage } from './clients.mjs';
 import { DAMAGE_STEPS } from './damage.mjs';
 import { LIMIT_STEPS } from './limits.mjs';
+import { LOST_FOLDER_STEPS } from './lost-folders.mjs';
 import { RING } from './machines.mjs';
 import { FAULT_MS, OBSERVERS_MAX, REQUESTS_MAX } from './oracle.mjs';
 import { PROCEDURES } from './procedures.mjs';
@@ -75,6 +76,7 @@ export const STEPS = {
   ...LIMIT_STEPS,
   ...DAMAGE_STEPS,
   ...TRAFFIC_STEPS,
+  ...LOST_FOLDER_STEPS,
 
   wait: {
     weight: 5,

@@ -24,6 +24,8 @@ const JUDGED = [
   ...[true, false, 'misplaced node', 'relay'].map((verdict) => `verdict on zones: ${verdict}`),
   ...['full', 'unreachable'].map((obstacle) => `handover to a replica that was ${obstacle}`),
   'verified delete',
+  ...['lost folders', 'loss of all folders', 'read after lost folders: failed'],
+  'read while the other nodes return: found',
   ...Object.keys(SOURCES).map((source) => `old copy: ${source}`),
   'old copy, minutes after a delete',
   ...['large value', 'quiet ring', 'slow read: timeout'],

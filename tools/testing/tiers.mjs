@@ -141,6 +141,7 @@ export const TIERS = {
       spec('real-rings/live', 'that an earlier release stored'),
       spec('real-rings/live-edge', 'runs on six Durable Objects'),
       spec('real-rings/live-edge', 'a forgotten page'),
+      spec('real-rings/live-edge', 'names ring init'),
       spec('real-rings/live-edge', 'non-ASCII metadata'),
       spec('real-rings/live-frame'),
       spec('real-rings/live-hold', 'a coordinator that is killed'),

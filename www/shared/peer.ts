@@ -50,6 +50,8 @@ export interface PeerOptions {
   founder_zones?: string[];
   /** Whether each node has one token, whose position follows from its name. A member remembers it. */
   letter_tokens?: boolean;
+  /** The result of `journalEnd` at the last clean stop. A journal that ends earlier is damaged. */
+  clean_stop?: string;
 }
 
 /** A request's context, quorums and timeout. Zero selects the ring's default. */
@@ -98,6 +100,8 @@ export interface Peer {
   journalKept(): number;
   /** Where the disk has damaged the journal, if it has. The first append then replaces it. */
   journalDamagedAt(): number | undefined;
+  /** Returns the option `clean_stop` for the next start, if the node stops now. */
+  journalEnd(): string | undefined;
   /** Begins a check of the journal. Returns false if there is nothing to check. */
   beginScrub(): boolean;
   /** Takes the next chunk, which is empty if no more can be read. Returns whether to go on. */
@@ -152,8 +156,10 @@ export interface Peer {
   resistRemoval(): void;
   /** Returns the ids of a key's replicas. */
   replicasOf(key: Uint8Array): ArrayLike<number>;
-  /** Makes a founder admit no node for so long, unless a member of an existing ring contacts it. */
-  deferJoins(ms: number): void;
+  /** Whether the node knows of a ring, even if it is not a member. */
+  hasRing(): boolean;
+  /** Founds a ring with these first members, or alone. Does nothing if the node has a ring. */
+  found(names: string[], zones?: string[]): void;
   /** Returns why not even `leave` can remove this member. */
   checkRemoval(node: number): string | undefined;
   /** Like `leave`, but takes turns with other nodes, and refuses to lose keys or a quorum. */

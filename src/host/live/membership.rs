@@ -8,6 +8,7 @@ use crate::base::id::NodeId;
 use crate::base::time::{Instant, Now, Span};
 use crate::data::view::{View, WEIGHT_ONE};
 use crate::host::founders::{Founder, founding_view};
+use crate::host::start::BadStart;
 use crate::protocol::message::{Admin, Asks, Input, Message, Newcomer, Passes};
 use crate::wire;
 
@@ -21,8 +22,6 @@ pub(super) struct OwnMembership {
     /// Whether the node undoes a removal that it did not ask for.
     resists_removal: bool,
     has_asked_to_leave: bool,
-    /// Until when a sole founder admits no node.
-    defers_joins_until: Option<Instant>,
 }
 
 /// Finds out whether all members of a ring have lost their disks.
@@ -56,16 +55,29 @@ impl Host {
         }
     }
 
-    /// Makes a founder admit no node for a while, unless a member of an existing ring contacts it.
-    /// Nodes that have lost their disks with it would otherwise form a second, empty ring.
-    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
-    pub(crate) fn defer_joins(&mut self, until: Instant) {
-        self.membership.defers_joins_until = Some(until);
+    /// Returns whether the node knows of a ring, even if it is not a member.
+    pub(crate) fn has_ring(&self) -> bool {
+        !self.view().membership().entries().members.is_empty()
     }
 
-    pub(super) fn defers_joins(&self, now: Now) -> bool {
-        self.membership.defers_joins_until.is_some_and(|until| now.monotonic < until)
-            && self.view().membership().sole_founder().is_some()
+    /// Founds a ring with `founders` as its first members, or alone if there are none. Does nothing
+    /// if the node has a ring.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+    pub(crate) fn found(&mut self, now: Now, founders: &[Founder]) -> Result<(), BadStart> {
+        if self.has_ring() {
+            return Ok(());
+        }
+        let Some(view) = founding_view(&self.start, founders)?.map(Rc::new) else {
+            self.give(now, Input::Admin(Admin::Join(self.newcomer())));
+            return Ok(());
+        };
+        let message = Message::View { view: view.clone(), asks: Asks::Nothing };
+        self.give(now, Input::Receive { from: self.me, message: message.clone() });
+        for founder in view.joined().filter(|founder| founder.node != self.me) {
+            self.outbox.send(founder.node, message.clone());
+        }
+        self.empty_outbox(now);
+        Ok(())
     }
 
     /// Returns the passes since the last call, for a checker. The first call begins to record them.
@@ -134,8 +146,7 @@ impl Host {
     /// Founds the ring again once all former members have shown an empty view in one round. Nodes
     /// that do so at the same time compute the same view.
     pub(super) fn on_surveyed_view(&mut self, now: Now, from: NodeId, theirs: &View) {
-        let is_empty = |view: &View| view.entries().members.is_empty();
-        if !is_empty(theirs) || !is_empty(self.view().membership()) {
+        if !theirs.entries().members.is_empty() || self.has_ring() {
             return;
         }
         let is_last = |survey: &mut Survey| survey.silent.remove(&from) && survey.silent.is_empty();

@@ -3,7 +3,7 @@
 
 use super::Host;
 use crate::api::check::JournalDamage;
-use crate::wire::journal::Verifier;
+use crate::wire::journal::{JournalEnd, Verifier};
 
 #[derive(Debug)]
 pub(super) struct Scrub {
@@ -60,6 +60,12 @@ impl Host {
         }
         pass.take_if(|_| result != Ok(true));
         pass.is_some()
+    }
+
+    /// Returns where the durable journal ends, unless it is being replaced or is due to be.
+    pub(crate) fn journal_end(&self) -> Option<JournalEnd> {
+        let length = self.scrub.durable.filter(|_| !self.scrub.needs_repair())?;
+        JournalEnd::new(self.keeping.format(), length)
     }
 
     /// Returns the damage that the node has found since it started.

@@ -141,7 +141,7 @@ fn founders_share_a_ring_only_if_each_gets_a_partition_and_they_are_to_found_it(
         let start =
             Start { partitioning: Partitioning::Equal { partitions }, ..options(0, founding) };
         let now = Ring::founded(0, 1).clock();
-        let host = Host::open_with_founders(start, "", &[], now, 1, &founders).unwrap();
+        let host = Host::open_with_founders(start, "", &[], now, 1, &founders, None).unwrap();
         assert_eq!(host.view().membership().joined().count(), members, "{partitions} partitions");
     }
 }
@@ -157,4 +157,28 @@ fn the_first_former_member_founds_a_ring_that_cannot_be_founded_together() {
     }
     ring.run(2_000);
     assert!(ring.host(0).is_member() && !ring.host(1).is_member());
+}
+
+#[test]
+fn waiting_nodes_have_no_ring_until_one_of_them_is_told_to_found_it() {
+    for founders in [0, 3] {
+        let mut ring = Ring::founded(0, 1);
+        ring.start(0, Founding::Wait, 0);
+        (1..3).for_each(|at| join(&mut ring, at));
+        ring.run(20_000);
+        assert!((0..3).all(|at| !ring.host(at).has_ring()));
+        let now = ring.clock();
+        ring.host(0).found(now, &unzoned(&NAMES[..founders])).unwrap();
+        // The other founders are told at once. A joiner asks again in its next gossip round.
+        ring.run(if founders > 0 { 11 } else { 4_000 });
+        assert!((0..3).all(|at| ring.host(at).is_member()), "{founders} founders");
+        ring.run(6_000);
+        let view = ring.host(0).view().membership().clone();
+        for at in 0..3 {
+            assert!(!ring.host(at).view().is_refilling());
+            let now = ring.clock();
+            ring.host(at).found(now, &unzoned(&NAMES)).unwrap();
+            assert_eq!(ring.host(at).view().membership(), &view);
+        }
+    }
 }

@@ -7,7 +7,7 @@ use crate::protocol::config::Config;
 use crate::protocol::message::{Op, Put};
 
 /// Writes all batches to `journal`, and returns whether one of them has replaced it.
-fn flush(host: &mut Host, journal: &mut Vec<u8>) -> bool {
+pub(super) fn flush(host: &mut Host, journal: &mut Vec<u8>) -> bool {
     let mut was_replaced = false;
     while let Some(append) = host.next_append() {
         if append.replace {
@@ -25,7 +25,8 @@ fn a_compaction_during_a_scrub_is_not_taken_for_damage() {
     let config = Rc::new(Config { n: 1, r: 1, w: 1, ..Profile::Production.config() });
     let start = Start { config, ..options(0, Founding::Found) };
     let now = Ring::founded(0, 1).clock();
-    let mut host = Host::open_with_founders(start, "", &[], now, 1, &unzoned(&["A"])).unwrap();
+    let mut host =
+        Host::open_with_founders(start, "", &[], now, 1, &unzoned(&["A"]), None).unwrap();
     let mut journal = Vec::new();
     host.wake(now);
     flush(&mut host, &mut journal);

@@ -158,7 +158,7 @@ fn a_status_names_the_zones_that_hold_every_replica_or_carry_too_much() {
 fn invalid_zones_are_refused_at_the_start() {
     let open = |zone: &str, zones: &[&str]| {
         let (start, now) = (options(0, Founding::Found), Ring::founded(0, 1).clock());
-        match Host::open_with_founders(start, zone, &[], now, 1, &founders(zones)) {
+        match Host::open_with_founders(start, zone, &[], now, 1, &founders(zones), None) {
             Err(BadStart::Field { field, .. }) => field,
             other => other.map(|_| "").unwrap(),
         }

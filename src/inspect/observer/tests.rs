@@ -36,7 +36,7 @@ fn open(name: &str, founders: &[&str], journal: &[u8]) -> Result<Host, String> {
     let founder = |&name: &&str| Founder { name: name.into(), zone: String::new() };
     let founders: Vec<Founder> = founders.iter().map(founder).collect();
     let seed = u64::from(name.as_bytes()[0]);
-    Host::open_with_founders(start, "", journal, at(0.0), seed, &founders)
+    Host::open_with_founders(start, "", journal, at(0.0), seed, &founders, None)
         .map_err(|e| e.to_string())
 }
 

@@ -3,10 +3,10 @@
 use wasm_bindgen::prelude::*;
 
 use super::Peer;
+use super::zones::paired;
 use crate::api::observer::RemovalResult;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
-use crate::base::time::Span;
 use crate::host::ScanQuery;
 use crate::inspect::peer::PeerView;
 use crate::wasm::{clock, said, to_js};
@@ -43,10 +43,17 @@ impl Peer {
         self.host.set_limits(clock::now(), siblings, records, hints);
     }
 
-    /// Makes a founder admit no node for so long, unless a member of an existing ring contacts it.
-    #[wasm_bindgen(js_name = deferJoins)]
-    pub fn defer_joins(&mut self, ms: u32) {
-        self.host.defer_joins(clock::now().monotonic + Span::from_ms(ms.into()));
+    /// Returns whether the node knows of a ring, even if it is not a member.
+    #[wasm_bindgen(js_name = hasRing)]
+    pub fn has_ring(&self) -> bool {
+        self.host.has_ring()
+    }
+
+    /// Founds a ring with these first members and their zones, or alone if there are none. Does
+    /// nothing if the node has a ring.
+    pub fn found(&mut self, names: Vec<String>, zones: Option<Vec<String>>) -> Result<(), JsError> {
+        let founders = paired(names, zones.unwrap_or_default());
+        self.host.found(clock::now(), &founders).map_err(said)
     }
 
     /// Returns the replicas of a key.

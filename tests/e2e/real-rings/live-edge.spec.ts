@@ -20,6 +20,19 @@ async function joinProcess(name: string, via: string, ...flags: string[]): Promi
   return new Member(machine, `${at}/rings/edge`);
 }
 
+test('a server without a ring names ring init, and the page shows the ring after it', async ({
+  page,
+}) => {
+  const { link, member } = await machine.waitingEdge('--nodes', '3');
+  expect(machine.out).toMatch(/surviving nodes instead.*\n.* init --url http:\S+ --secret-file /);
+  await page.goto(link);
+  const caption = page.getByTestId('caption');
+  await expect(caption).toContainText(/ring init.*start its surviving nodes instead/);
+  await member('C').found();
+  await expect(caption).not.toContainText('ring init');
+  await expect(page.getByRole('button', { name: /^Node C/ })).toBeVisible();
+});
+
 test('the first minute runs on six Durable Objects, and curl appears', async ({ page }) => {
   const { link, member } = await machine.edge();
   const live = await Live.open(page, link);

@@ -27,7 +27,9 @@ async function nodeProcess(name: string, via?: string): Promise<{ at: string; me
     data,
     ...joining,
   );
-  return { at, member: new Member(machine, `${at}/rings/ducks`) };
+  const member = new Member(machine, `${at}/rings/ducks`);
+  if (!via) await member.found();
+  return { at, member };
 }
 
 /** The tab joins, gives and takes, is closed, and returns when it has missed some puts. */

@@ -39,8 +39,16 @@ export class Machine {
     }
   }
 
-  /** Runs `npm run edge`. Returns its link, and a client for each of its nodes. */
+  /** Runs `npm run edge`, and founds its ring the first time. Returns its link, and a client for each of its nodes. */
   async edge(...flags: string[]) {
+    const isNew = this.#edgePort === undefined;
+    const result = await this.waitingEdge(...flags);
+    if (isNew) await result.member('A').found();
+    return result;
+  }
+
+  /** Like `edge`, but does not found the ring. */
+  async waitingEdge(...flags: string[]) {
     this.#edgePort ??= await freePort();
     const port = this.#edgePort;
     const host = `127.0.0.1:${port}`;
@@ -85,6 +93,12 @@ export class Member {
   /** What a link's `via` names. */
   get socket(): string {
     return `ws://${this.#at}/socket`;
+  }
+
+  /** Founds the ring as `ring init` does, but without waiting for a member. */
+  async found(): Promise<void> {
+    const status = () => this.#ask('POST', '/init?new_secret=true').then((it) => it.status, String);
+    await expect.poll(status, { timeout: START_MS }).toBe(200);
   }
 
   /** Until it takes requests and knows so many members. */

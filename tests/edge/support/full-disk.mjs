@@ -5,6 +5,6 @@ import fs from 'node:fs';
 import { syncBuiltinESMExports } from 'node:module';
 
 process.on('SIGUSR2', () => {
-  Object.assign(fs, { statfsSync: () => ({ blocks: 1_000, bavail: 0, bsize: 4_096 }) });
+  Object.assign(fs, { statfsSync: () => ({ blocks: 1_000, bavail: 0, frsize: 4_096 }) });
   syncBuiltinESMExports();
 });

@@ -8,8 +8,6 @@ import { Client, freePort, SECRET } from './ring.mjs';
 export const RING = 'ducks';
 /** For a test that waits until a killed node is suspected, which by default takes ten seconds. */
 export const SUSPECT_SOON = 'gossip_interval_ms=250,suspect_after_ms=4000';
-/** For a founder that is certain to be alone. */
-export const NO_GRACE = 'grace_ms=0';
 /** A start flushes several files and folders, on a disk that the compiler is writing to as well. */
 const START_MS = 90_000;
 let bundled;
@@ -43,26 +41,29 @@ export class Member {
     return this;
   }
 
-  async start(runtime = [process.execPath], timers = this.options.timers) {
+  /** The first start of a node without `join` founds the ring, unless `waits` is set. */
+  async start(runtime = [process.execPath]) {
+    const { timers, join, waits } = this.options;
+    const founds = !this.process && !join && !waits;
     const env = { DYNAMO_SECRET: SECRET, DYNAMO_TIMERS: timers };
     const [command, ...before] = runtime;
     const program = this.options.program ?? (await nodeProgram());
     this.process = new Program(this.t, command, [...before, program, ...this.args], env);
-    await this.process.said(/Node \S+ at/, START_MS);
+    await this.process.said(/Node \S+ at.*\n/, START_MS);
+    // An earlier release founds its ring by itself.
+    if (founds && /waits for its ring/.test(this.process.out)) await this.client.found();
   }
 }
 
 /** Members that are one ring and believe each other up. They take turns through the `zones`. */
 export async function ringOf(t, names, { runtimes = {}, zones = [], ...options } = {}) {
   const data = folder(t);
-  const timers = names.length === 1 ? NO_GRACE : undefined;
   const members = [];
   for (const name of names) {
     const join = members[0]?.port;
     const own = { port: await freePort(), data, join, zone: zones[members.length % zones.length] };
-    const member = new Member(t, name, { timers, ...options, ...own });
-    // The founder would admit nobody during its grace period.
-    await member.start(runtimes[name], [member.options.timers, NO_GRACE].join());
+    const member = new Member(t, name, { ...options, ...own });
+    await member.start(runtimes[name]);
     members.push(member);
   }
   for (const { client } of members) await client.whole(names.length);

@@ -62,6 +62,13 @@ export class Client {
     return this.ask('DELETE', `/keys/${encodeURIComponent(key)}`, more);
   }
 
+  /** Founds the ring as `ring init` does, but without waiting for a member. */
+  async found() {
+    const { status, text } = await this.ask('POST', '/init?new_secret=true');
+    assert.equal(status, 200, text);
+    return this;
+  }
+
   async view() {
     const { status, text } = await this.ask('GET');
     assert.equal(status, 200, text);

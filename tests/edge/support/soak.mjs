@@ -42,6 +42,8 @@ class Edge {
   async start() {
     this.process = new Program(this.t, process.execPath, this.args, { DYNAMO_SECRET: SECRET });
     await this.process.said(/Stop it with Ctrl\+C/, 120_000);
+    if (!this.hasStarted) await this.clients[0].found();
+    this.hasStarted = true;
   }
 }
 

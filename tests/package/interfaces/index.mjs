@@ -5,7 +5,6 @@ import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { root } from '../../../tools/lib/paths.mjs';
-import { NO_GRACE } from '../../edge/support/members.mjs';
 import { folder, Program } from '../../edge/support/programs.mjs';
 import { Client, freePort, SECRET } from '../../edge/support/ring.mjs';
 import { declarationFacts, declarationsOf } from './declarations.mjs';
@@ -26,7 +25,7 @@ const RING_COMMANDS = ['status', 'health', 'keys', 'stress --seconds=1 --clients
 /** Returns the facts of the package in a folder. */
 async function factsOf(t, installed) {
   const program = join(installed, 'lib/command.mjs');
-  const env = { DYNAMO_SECRET: SECRET, DYNAMO_TIMERS: NO_GRACE };
+  const env = { DYNAMO_SECRET: SECRET };
   const output = (line) => {
     const args = [program, ...line.split(' '), '--json'];
     const { stdout, stderr } = spawnSync(process.execPath, args, {
@@ -40,7 +39,8 @@ async function factsOf(t, installed) {
   const address = `127.0.0.1:${await freePort()}`;
   const flags = `node --ring r --name A --listen ${address} --n 1 --r 1 --w 1 --data`.split(' ');
   await new Program(t, process.execPath, [program, ...flags, folder(t)], env).said(/Node A at/);
-  assert.equal((await new Client(`http://${address}/rings/r`).put('k', 'v')).status, 204);
+  const client = await new Client(`http://${address}/rings/r`).found();
+  assert.equal((await client.put('k', 'v')).status, 204);
   return [
     ...openApiFacts('OpenAPI', await (await fetch(`http://${address}/openapi.json`)).json()),
     ...RING_COMMANDS.flatMap((line) => output(`ring ${line} --url http://${address}`)),

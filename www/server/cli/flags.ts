@@ -53,12 +53,13 @@ export const usage = (
   --name NAME          this node's name: up to 16 letters, digits, _ and -
   --listen HOST:PORT   the address for HTTP and WebSockets (port 0 picks a free port)
   --join ADDRESS       a node to join through: HOST:PORT, or a URL (https, wss, http, ws).
-                       May be repeated. Without it, the node founds a new ring
+                       May be repeated. Without it, a node that has no ring waits for a member
+                       or for \`ring init\`, unless it generates the secret
   --zone ZONE          the node's data centre or machine. Each key's replicas are spread over
                        the zones. All members have one, or none has. A restart needs no --zone
   --secret-file FILE   the file with the ring's secret, 32 hex digits (default: DYNAMO_SECRET).
-                       Without either, a founding node generates one. Every node keeps a copy
-                       in its data folder, and uses that if FILE is gone
+                       Without either, a first node generates one, and founds the ring. Every
+                       node keeps a copy in its data folder, and uses that if FILE is gone
   --data DIR           the data folder, created if missing (default: .dynamo/RING/NAME)
   --store-mib MIB      the most data that this node stores (default and maximum: ${STORE_MIB_MAX})
   --advertise URL      the URL that other nodes use, such as https://HOST (default: --listen)

@@ -1,4 +1,4 @@
-/** Handles a node that founded a ring by mistake: its folder was lost, or `--join` was left out. */
+/** Handles a node that founded a ring by mistake, because `--join` and the secret were left out. */
 
 import type { RingStatus } from '../../shared/generated/api.ts';
 import type { Peer, PeerClass } from '../../shared/peer.ts';
@@ -14,7 +14,7 @@ export function isSoleFounder({ membership, members }: RingStatus): boolean {
 export const hasData = ({ keys, deleted_keys }: RingStatus): boolean => keys + deleted_keys > 0;
 
 /**
- * Returns whether a journal holds only an empty ring of one node, whatever its settings.
+ * Returns whether a journal holds no ring, or only an empty one of one node, whatever its settings.
  * Throws like `checkJoin` if that ring has data.
  */
 export function isUnusedRing(
@@ -33,7 +33,8 @@ export function isUnusedRing(
   const [status, damagedAt] = [peer.status(), peer.journalDamagedAt()];
   peer.free();
   checkJoin(flags, status);
-  return isSoleFounder(status) && !hasData(status) && damagedAt === undefined;
+  const isAlone = isSoleFounder(status) || status.members.length === 0;
+  return isAlone && !hasData(status) && damagedAt === undefined;
 }
 
 /** Returns whether the node has only an empty ring of its own, which it founded in another zone. */

@@ -12,8 +12,6 @@ const INTERVAL_MS = 1_000;
 const STRANGER_CHECKS = 10;
 /** A join or a transfer that waits for the same node for this many checks is logged. */
 const STALLED_CHECKS = 5;
-/** A founder admits nobody during its grace period, so a connected node waits longer. */
-const UNADMITTED_CHECKS = 8;
 
 export function watchMembership(host: PeerHost, flags: NodeFlags): void {
   const log = (line: string) => console.error(`${flags.name}: ${line}`);
@@ -27,10 +25,8 @@ export function watchMembership(host: PeerHost, flags: NodeFlags): void {
     before = status;
     const isConnected = host.links.nodes().length > 0;
     const cause = stallOf(status, isConnected);
-    const limit =
-      isConnected && status.membership === 'joining' ? UNADMITTED_CHECKS : STALLED_CHECKS;
     [stall, stalledChecks] = [cause, cause === stall ? stalledChecks + 1 : 1];
-    if (stall && stalledChecks === limit) log(stall);
+    if (stall && stalledChecks === STALLED_CHECKS) log(stall);
     if (flags.join.length === 0 || status.membership !== 'member') return;
     const strangers = host.links
       .nodes()
@@ -59,6 +55,10 @@ function stallOf(status: Status, isConnected: boolean): string | null {
   }
   // The host has logged this.
   if (status.zone_error) return null;
+  // The node says that it needs `ring init`, or that a member has other settings.
+  if (status.waiting_for.length === 0 || (isConnected && status.members.length === 0)) {
+    return status.problem;
+  }
   const seeds = status.waiting_for.join(' or ');
   if (status.join_error && !isConnected)
     return `cannot join through ${seeds}: ${status.join_error}`;

@@ -13,13 +13,12 @@ import { httpServer } from '../adapters/node/http.ts';
 import { JournalFile } from '../adapters/node/journal-file.ts';
 import { acceptSockets, dial } from '../adapters/node/sockets.ts';
 import { notYet } from '../http/answer.ts';
-import { GRACE_MS, withGracePeriod } from '../http/grace-period.ts';
 import { LOOPBACK } from '../http/origins.ts';
 import { ringApi } from '../http/routes/api.ts';
-import type { RingNode } from '../http/service.ts';
 import { stopBecause } from './ending.ts';
 import { BadFlag, type NodeFlags } from './flags.ts';
-import { checkJoin, hasData, isSoleFounder, isUnusedInOtherZone, isUnusedRing } from './founder.ts';
+import { checkJoin, hasData, isUnusedInOtherZone, isUnusedRing } from './founder.ts';
+import { initAdvice } from './init-advice.ts';
 import { watchMembership } from './membership-watch.ts';
 import { listening } from './node-listen.ts';
 import { copySecret, displacesCopy, nodeSecret, secretAdvice } from './node-secret.ts';
@@ -35,18 +34,13 @@ const CHECK_MS = 1_000;
 /** Where `npm start` and `dynamo-playground serve` serve the page by default. */
 const PAGE = 'http://127.0.0.1:5173';
 /** What a node writes in its folder. */
-const OWN_NAMES = /^(lock|journal(\.new|\.damaged)?|secret(\.\d+\.old)?)$/;
+const OWN_NAMES = /^(lock|journal(\.new|\.damaged|\.end)?|secret(\.\d+\.old)?)$/;
 
 export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void> {
   const { ring, name, zone, data, allowsFaults } = flags;
-  const {
-    grace_ms = GRACE_MS,
-    stall_ms,
-    drain_ms = DRAIN_MS,
-    ...timers
-  } = readTimers(process.env.DYNAMO_TIMERS);
+  const { stall_ms, drain_ms = DRAIN_MS, ...timers } = readTimers(process.env.DYNAMO_TIMERS);
   const checkOwner = ownFolder(name, data, OWN_NAMES);
-  const { secret, file, isStored } = nodeSecret(flags);
+  const { secret, file, isStored, isGenerated } = nodeSecret(flags);
   const origins = [...LOOPBACK, ...flags.origins];
   const journal = new JournalFile(data, undefined, checkOwner, (cause) => {
     checkOwner();
@@ -58,11 +52,10 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     journal.check();
   }, CHECK_MS).unref();
   let host: PeerHost | undefined;
-  let served: RingNode | undefined;
   let isNew = false;
   let hasWrittenSecret = !isStored;
   const node = () => {
-    if (served) return served;
+    if (host) return host;
     throw notYet('the node is starting');
   };
   const server = httpServer(ringApi({ ring, secret, origins, node }));
@@ -75,27 +68,23 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   // Its own address may end in a port that is only known now, and belongs to what it tells others.
   const at = await listening(server, flags.listen);
   const address = flags.advertise ?? `ws://${at}/rings/${ring}/socket`;
-  const found = flags.join.length === 0;
+  const hasSeeds = flags.join.length > 0;
   let config: object = { ...flags.config, ...timers };
   const log = (line: string): void => console.error(`${name}: ${line}`);
   logIgnoredSetting(config, log);
   const own = { ring, secret, name, zone, address, kept_mib_max: flags.storeMib };
-  const options = (mayFound: boolean) =>
-    JSON.stringify({ ...own, found: found && mayFound, config });
-  // A founder that has just generated its secret cannot belong to another ring.
-  const mayHaveRing = () =>
-    (isNew || !found) && (isStored || process.env.DYNAMO_SECRET !== undefined);
+  const options = () => JSON.stringify({ ...own, config, clean_stop: journal.cleanStop.read() });
   host = await PeerHost.start({
     ring,
     secret,
     name,
     runtime: 'process',
     allowsFaults,
-    make: (bytes, mayFound) => {
+    founding: { hasSeeds, isSecretNew: isGenerated ?? false },
+    make: (bytes) => {
       isNew = bytes.length === 0;
-      const peer = open(bytes, options(mayFound));
+      const peer = open(bytes, options());
       checkJoin(flags, peer.status());
-      if (mayHaveRing()) peer.deferJoins(grace_ms);
       // The stored settings must outlast an injected loss of the disk.
       config = { ...peer.settings(), ...timers };
       // Store the secret after the journal has accepted it, and before the first append.
@@ -108,7 +97,7 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     stallMs: stall_ms,
     connect: dial,
     targets: flags.join.map(({ name: label, address }) => ({ label, name: '', address })),
-    rejoins: !found,
+    rejoins: hasSeeds,
     onTrap: (thrown) =>
       stopBecause(name, `its wasm module crashed (${thrown}). Start it again`, 70),
     onTaken: () => {
@@ -122,25 +111,21 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
   if (!isCopyDue) hasWrittenSecret ||= copySecret(flags, secret);
   replaceCopy();
   setInterval(replaceCopy, CHECK_MS).unref();
-  served =
-    mayHaveRing() && isSoleFounder(host.operator.status())
-      ? withGracePeriod(host, isSoleFounder, grace_ms)
-      : host;
   watchMembership(host, flags);
   onStarted(host);
   // Whoever reads that it is there may end it at once.
   stopOnSignals(() => void end(0));
-  tell(flags, at, address, file);
+  tell(flags, at, address, file, host.needsFounding() && !hasSeeds);
 
   /** A joining node discards an unused ring that has another secret, zone or settings. */
   function open(bytes: Uint8Array, options: string) {
     try {
       const peer = made(Peer, options, bytes);
-      if (found || !isUnusedInOtherZone(peer, zone)) return peer;
+      if (!hasSeeds || !isUnusedInOtherZone(peer, zone)) return peer;
       peer.free();
       return made(Peer, options, new Uint8Array());
     } catch (error) {
-      if (!found && isUnusedRing(Peer, flags, secret, bytes)) {
+      if (hasSeeds && isUnusedRing(Peer, flags, secret, bytes)) {
         return made(Peer, options, new Uint8Array());
       }
       const advice = secretAdvice(flags, secret);
@@ -148,11 +133,11 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     }
   }
 
-  /** An empty journal accepts any secret, so only other members or stored keys prove this one. */
+  /** An empty journal accepts any secret, so only a ring or stored keys prove this one. */
   function replaceCopy(): void {
     if (!isCopyDue || !host?.isRunning()) return;
     const status = host.operator.status();
-    isCopyDue = status.members.length <= 1 && !hasData(status);
+    isCopyDue = status.members.length === 0 && !hasData(status);
     if (!isCopyDue) copySecret(flags, secret);
   }
 
@@ -167,16 +152,26 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
       process.exit(1);
     }, 2 * FINISH_MS);
     replaceCopy();
-    // An empty ring under an unproven secret would lock the right secret out of the journal.
-    const isBlank =
-      isNew && host?.isRunning() && (isCopyDue || !(host.isMember() || host.hasLeft()));
+    // A journal under an unproven secret would lock the right secret out.
+    const isBlank = isNew && host?.isRunning() && !(host.isMember() || host.hasLeft());
+    const journalEnd = isBlank ? undefined : host?.journalEnd();
     await host?.stop();
     // It has nothing yet, and its folder may become another node's.
     if (isBlank) await journal.cut(0);
     // No ring accepted the secret that this run has stored: it may be mistyped.
     if (isBlank && hasWrittenSecret) await rm(join(data, 'secret'), { force: true });
     await journal.close();
+    if (journalEnd) noteCleanStop(journalEnd);
     process.exit(status);
+  }
+
+  function noteCleanStop(journalEnd: string): void {
+    checkOwner();
+    try {
+      journal.cleanStop.write(journalEnd);
+    } catch (error) {
+      log(`cannot record the journal’s length, so the next start cannot check it: ${error}`);
+    }
   }
 }
 
@@ -190,15 +185,15 @@ function made(Peer: PeerClass, options: string, bytes: Uint8Array) {
 }
 
 function tell(
-  { ring, name, join: joined }: NodeFlags,
+  { ring, name, advertise, join: joined }: NodeFlags,
   at: string,
   address: string,
   file: string,
+  isWaiting: boolean,
 ): void {
   const through = joined.map((seed) => seed.name).join(', ');
-  const how = through
-    ? `joins ${ring} through ${through}`
-    : `founds ${ring}, or resumes its membership`;
+  const own = isWaiting ? `waits for its ring ${ring}` : `is in the ring ${ring}`;
+  const how = through ? `joins ${ring} through ${through}` : own;
   const { invitation, withSecret } = userShell();
   const key = `http://${at}/rings/${ring}/keys/greeting`;
   const secret = { file };
@@ -208,4 +203,6 @@ function tell(
   console.log(`To watch the ring, serve the page at ${PAGE} and open the link that this prints:`);
   console.log(`  echo ${withSecret(`${PAGE}/?live#ring=${ring}.`, file, `&via=${address}`)}`);
   console.log('Without ?live, the tab also joins the ring as a node.');
+  if (!isWaiting) return;
+  console.log(`\n${name} answers 503 until it has a ring. ${initAdvice(advertise ?? at, file)}`);
 }

@@ -11,6 +11,14 @@ import { readUpTo } from './read-file.ts';
 
 const FILE_BYTES_MAX = 4096;
 
+interface NodeSecret {
+  secret: string;
+  file: string;
+  isStored: boolean;
+  /** Set if this call has generated the secret, which no ring can then have. */
+  isGenerated?: true;
+}
+
 /** Reads the secret from `file` if given, else from `DYNAMO_SECRET` if set. */
 export function readSecret(file: string | undefined): string | undefined {
   if (file !== undefined) return fromFile(`--secret-file ${file}`, file);
@@ -19,7 +27,7 @@ export function readSecret(file: string | undefined): string | undefined {
 }
 
 /** Returns a node's secret and the file that holds it, or should. Writes nothing. */
-export function nodeSecret(flags: NodeFlags): { secret: string; file: string; isStored: boolean } {
+export function nodeSecret(flags: NodeFlags): NodeSecret {
   const { name, secretFile } = flags;
   const file = join(flags.data, 'secret');
   // The file may have been in the folder of another node, which has been lost since.
@@ -41,7 +49,8 @@ export function nodeSecret(flags: NodeFlags): { secret: string; file: string; is
     const where = 'every member stores it in the file "secret" in its data folder';
     throw new BadFlag(`--secret-file: found nothing, allowed the ring’s secret: ${where}`);
   }
-  return { secret: given ?? randomBytes(16).toString('hex'), file, isStored: false };
+  if (given) return { secret: given, file, isStored: false };
+  return { secret: randomBytes(16).toString('hex'), file, isStored: false, isGenerated: true };
 }
 
 /**

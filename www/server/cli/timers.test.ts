@@ -3,10 +3,10 @@ import { readTimers } from './timers.ts';
 
 test('timers are read by name, and there are none by default', () => {
   expect(readTimers()).toEqual({});
-  const timers = readTimers('grace_ms=0,suspect_after_ms=4000');
-  expect(timers).toEqual({ grace_ms: 0, suspect_after_ms: 4000 });
+  const timers = readTimers('stall_ms=0,suspect_after_ms=4000');
+  expect(timers).toEqual({ stall_ms: 0, suspect_after_ms: 4000 });
 });
 
-test.each(['n=1', 'grace_ms=-1', 'grace_ms', 'grace_ms=1s'])('%s is refused', (text) => {
+test.each(['n=1', 'stall_ms=-1', 'stall_ms', 'stall_ms=1s'])('%s is refused', (text) => {
   expect(() => readTimers(text)).toThrow(`DYNAMO_TIMERS: found ${text}, allowed`);
 });

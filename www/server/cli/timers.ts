@@ -3,12 +3,12 @@
 import { BadFlag } from './flags.ts';
 
 /**
- * `grace_ms` is the founder's grace period, `stall_ms` the limit of an append, and `drain_ms` that
- * of requests during a shutdown. The others are settings of a scenario's `config`.
+ * `stall_ms` is the limit of an append, and `drain_ms` that of requests during a shutdown.
+ * The others are settings of a scenario's `config`.
  */
 export type Timers = Record<`${string}_ms`, number>;
 
-/** Parses the value of `DYNAMO_TIMERS`, such as `grace_ms=0,suspect_after_ms=4000`. */
+/** Parses the value of `DYNAMO_TIMERS`, such as `stall_ms=0,suspect_after_ms=4000`. */
 export function readTimers(text = ''): Timers {
   const pairs = text.split(',').filter(Boolean);
   const timers = pairs.map((pair) => {

@@ -1,6 +1,7 @@
 /** What the routes of a ring need from the node and from the runtime. */
 
 import type { RingCheck, ScanPage } from '../../shared/generated/api.ts';
+import type { InitResult } from '../../shared/host/founding.ts';
 import type { Removal, Status } from '../../shared/host/operator.ts';
 import type { Reply, RequestOptions } from '../../shared/peer.ts';
 import type { RouterOptions } from './router.ts';
@@ -25,6 +26,8 @@ export interface RingNode {
 
 /** The calls behind the operator's routes. */
 export interface RingOperator {
+  /** Founds the ring, unless the node has one or learns of one within `waitMs`. */
+  init(waitMs: number): Promise<InitResult>;
   status(): Status;
   /** Checks whether every key of the ring has its replicas. */
   health(): Promise<RingCheck>;

@@ -11,6 +11,7 @@ import type { Peer } from '../peer.ts';
 import { abandonedText } from '../removal-text.ts';
 import { isTrap } from '../trap.ts';
 import { Checks, type ChecksHost } from './checks.ts';
+import { Founding, type FoundingHost, type FoundingOptions, type InitResult } from './founding.ts';
 import type { RefusalStatus, Refusals } from './refusals.ts';
 
 /** What `GET /rings/RING/members` returns. */
@@ -26,8 +27,8 @@ export interface Removal {
 }
 
 /** What the operator needs of the node's host. */
-export interface OperatorHost extends ChecksHost {
-  log(line: string): void;
+export interface OperatorHost extends ChecksHost, FoundingHost {
+  founding: FoundingOptions | undefined;
   /** The names or addresses through which the node joins its ring. */
   seeds: string[];
   refusals: Refusals;
@@ -39,6 +40,7 @@ type Pending<T> = { resolve(result: T): void; reject(error: Error): void };
 
 export class Operator {
   readonly checks: Checks;
+  readonly founding: Founding;
   readonly #host: OperatorHost;
   /** The node limits the number of scans. */
   readonly #scans = new Map<number, Pending<ScanPage>>();
@@ -50,14 +52,25 @@ export class Operator {
   constructor(host: OperatorHost) {
     this.#host = host;
     this.checks = new Checks(host);
+    this.founding = new Founding(host, host.founding);
   }
 
   get isBusy(): boolean {
     return this.#scans.size + this.#removals.length + this.#forced.size > 0 || this.checks.isBusy;
   }
 
-  health(): Promise<RingCheck> {
+  init(waitMs: number): Promise<InitResult> {
+    return this.founding.init(waitMs);
+  }
+
+  async health(): Promise<RingCheck> {
+    this.#refuseIfWaiting();
     return this.checks.run();
+  }
+
+  #refuseIfWaiting(): void {
+    const isWaiting = this.#host.call((peer) => this.founding.isWaiting(peer));
+    if (isWaiting) throw this.#host.unavailable(this.status().problem ?? '');
   }
 
   status(): Status {
@@ -71,9 +84,11 @@ export class Operator {
     if (own.membership === 'member') {
       return { ...status, problem: stall() ?? own.problem };
     }
-    if (own.membership !== 'joining' || seeds.length === 0) return status;
+    if (own.membership !== 'joining') return status;
+    const advice = call((peer) => this.founding.advice(peer));
+    if (seeds.length === 0) return { ...status, problem: `${own.problem}${advice}` };
     const join_error = own.zone_error ?? this.#host.joinError();
-    const cause = join_error ? `${own.zone_error ? ':' : ', but'} ${join_error}` : '';
+    const cause = join_error ? `${own.zone_error ? ':' : ', but'} ${join_error}` : advice;
     const problem = `${own.problem}; it is waiting for ${seeds.join(' or ')}${cause}`;
     return { ...status, problem, join_error, waiting_for: seeds };
   }
@@ -107,6 +122,7 @@ export class Operator {
   }
 
   async scan(after: Uint8Array | undefined, limit: number, allowDown: boolean): Promise<ScanPage> {
+    this.#refuseIfWaiting();
     try {
       const id = this.#host.call((peer) => peer.scan(after, limit, allowDown));
       return new Promise((resolve, reject) => this.#scans.set(id, { resolve, reject }));

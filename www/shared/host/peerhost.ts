@@ -11,6 +11,7 @@ import type { Dial, Peer, PeerClass, Reply, RequestOptions } from '../peer.ts';
 import { isTrap } from '../trap.ts';
 import { type NodeZones, zonesOfNodes } from '../zones.ts';
 import { Driver, type JournalWriter } from './driver.ts';
+import type { FoundingOptions } from './founding.ts';
 import { Operator } from './operator.ts';
 import { OutageLog } from './outages.ts';
 import { Refusals, withAdvice } from './refusals.ts';
@@ -42,8 +43,9 @@ export interface Gate {
 export interface HostOptions extends AgentOptions {
   ring: string;
   secret: string;
-  /** `mayFound` is false after the node has lost its disk in a ring with other members. */
-  make: (journal: Uint8Array, mayFound: boolean) => Peer | Promise<Peer>;
+  make: (journal: Uint8Array) => Peer | Promise<Peer>;
+  /** When a server's node founds a ring. */
+  founding?: FoundingOptions;
   packets: Pick<PeerClass, 'route' | 'sender' | 'dialHandshake' | 'listenHandshake'>;
   journal: Journal;
   connect: Connect;
@@ -63,6 +65,8 @@ export interface HostOptions extends AgentOptions {
   /** The members that an earlier host of this node knew, in case all have lost their disks. */
   formerMembers?: string[];
   formerZones?: NodeZones;
+  /** Is given those two when the node is killed, for a later host. */
+  onKilled?: (former: Pick<HostOptions, 'formerMembers' | 'formerZones'>) => void;
   /** In a class, no node can be removed against its will, and a participant removes only itself. */
   classRole?: 'presenter' | 'participant';
   /** The faults that were in effect when an earlier host of this node ended. */
@@ -109,7 +113,6 @@ export class PeerHost {
   /** The members when the node was last killed. They outlast the loss of its disk. */
   #formerMembers: string[];
   #formerZones: NodeZones | undefined;
-  #mayFound = true;
   #isStopped = false;
   /** The end of the restart that is in progress. */
   #restarting: Promise<void> = Promise.resolve();
@@ -130,6 +133,8 @@ export class PeerHost {
       log: options.log,
       seeds: options.targets.map(({ label, name, address }) => label ?? (name || address)),
       refusals: this.#refusals,
+      founding: options.founding,
+      isLinked: () => this.links.nodes().length > 0,
       stall: () => this.#stall(),
       sendProbe: (...probe) => this.#agent.sendProbe(...probe),
       joinError: () => (Date.now() < this.#lastRejection.until ? this.#lastRejection.reason : null),
@@ -142,6 +147,7 @@ export class PeerHost {
     const host = new PeerHost(options);
     const peer = await host.#open();
     host.id = peer.node();
+    host.operator.founding.onStart(peer);
     host.#acceptObservers();
     if (host.isKilled()) peer.free();
     else host.#run(peer);
@@ -222,6 +228,7 @@ export class PeerHost {
           journalBytes: this.#driver?.journalBytes,
         },
       conflicts: () => this.#peer?.conflicts() ?? [],
+      needsFounding: () => this.needsFounding(),
       request: (submit, isWrite) => (isWrite ? this.#request(submit, 0) : this.#read(submit, 0)),
       probe: (probe) => this.operator.checks.respond(probe),
       remove: async (node, isForced) => {
@@ -252,6 +259,17 @@ export class PeerHost {
   /** Whether the node is leaving the ring, or has left it. */
   hasLeft(): boolean {
     return this.isRunning() && !this.#isJoining && !this.isMember();
+  }
+
+  /** Whether the node waits for a ring, and cannot found it again with its former members. */
+  needsFounding(): boolean {
+    if (!this.#peer || this.#formerMembers.length > 0) return false;
+    return this.operator.founding.isWaiting(this.#peer);
+  }
+
+  /** Returns where the journal would end if the node stopped now. */
+  journalEnd(): string | undefined {
+    return this.#peer?.journalEnd();
   }
 
   /** Returns the names of the ring's members, as the node last knew them. */
@@ -326,8 +344,11 @@ export class PeerHost {
   /** An append in flight may still reach the journal, as it may in a crash. */
   async #kill(): Promise<void> {
     await this.#restarting;
-    if (this.#peer) this.#mayFound &&= this.#peer.status().members.length <= 1;
     [this.#formerMembers, this.#formerZones] = [this.memberNames(), this.memberZones()];
+    this.#options.onKilled?.({
+      formerMembers: this.#formerMembers,
+      formerZones: this.#formerZones,
+    });
     const stopped = this.#driver?.stop();
     this.#discard('the node was killed');
     await stopped;
@@ -368,7 +389,7 @@ export class PeerHost {
   async #open(): Promise<Peer> {
     const { journal, make } = this.#options;
     const bytes = await journal.load();
-    const peer = await make(bytes, this.#mayFound);
+    const peer = await make(bytes);
     const kept = peer.journalKept();
     if (kept < bytes.length) {
       const torn = bytes.length - kept;
@@ -503,7 +524,7 @@ export class PeerHost {
       const isLeaving = this.#peer.status().membership === 'leaving';
       const departure = isLeaving ? 'is leaving the ring' : 'was removed from the ring';
       const state = this.#isJoining ? 'has not joined the ring yet' : departure;
-      return failed(0, `the node ${state}`, true);
+      return failed(0, `the node ${state}${this.operator.founding.advice(this.#peer)}`, true);
     }
     const reason = this.#stall();
     if (reason) return failed(0, reason, true);

@@ -67,7 +67,6 @@ async function started(given: object = {}, options: Partial<HostOptions> = {}, m
     setFormerMembers: vi.fn(),
     zoneError: vi.fn(),
     givenZone: () => '',
-    deferJoins: vi.fn(),
     claimsZones: vi.fn(),
     expectZones: vi.fn(),
     takeUnzonedLinks: vi.fn((): number[] => []),
@@ -331,12 +330,13 @@ test('a call that the node refuses makes it unavailable', async () => {
 });
 
 test.each([
-  [[member(1)], true, ['A']],
-  [THREE.members, false, ['A', 'B']],
-])('after a kill among %j, the node may found a ring: %s', async (members, mayFound, names) => {
-  const { host, peer, make, command } = await started({ members });
+  [[member(1)], ['A']],
+  [THREE.members, ['A', 'B']],
+])('after a kill among %j, the node remembers %j', async (members, names) => {
+  const onKilled = vi.fn();
+  const { host, peer, command } = await started({ members }, { onKilled });
   for (const kind of ['lose-disk', 'restart']) await command('fault', { kind });
-  expect([host.isRunning(), make.mock.lastCall?.at(1)]).toEqual([true, mayFound]);
+  expect([host.isRunning(), onKilled.mock.lastCall?.[0].formerMembers]).toEqual([true, names]);
   expect(peer.setFormerMembers).toHaveBeenLastCalledWith(
     names,
     names.map(() => ''),

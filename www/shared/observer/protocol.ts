@@ -59,6 +59,8 @@ export interface Report extends FaultStatus {
   siblingPaths: string[];
   /** The nodes that cannot connect to it. */
   conflicts: Conflict[];
+  /** Whether it waits for a member of its ring, or for `ring init`. */
+  needsFounding?: true;
   /** Null while the node is not running. */
   node: NodeReport | null;
   /** Present if the query asks for it, and the node is running. */

@@ -319,6 +319,8 @@ test.each<[string, Changes, object]>([
   ['button', { isSettled: false, isOwnRing: true, allFailed: ['A'] }, { is: 'not-started' }],
   ['button', { isOwnRing: true, allFailed: ['A'] }, STORED],
   ['button', { isSettled: false, ...SERVER }, { is: 'connecting' }],
+  ['button', { isSettled: false, needsFounding: true, ...SERVER }, { is: 'not-founded' }],
+  ['button', { ABCDEF: JOINING, needsFounding: true, ...SERVER }, { is: 'not-founded' }],
   ['button', { isSettled: false, ownNode: { name: 'G' } }, { is: 'own-node', state: 'waiting' }],
   ['button', { ABCDEF: SILENT, ...SERVER }, { is: 'disconnected' }],
   ['button', { ABCDEF: SILENT }, { is: 'unknown', nodes: ['A', 'B', 'C'] }],

@@ -37,6 +37,8 @@ export interface LiveFacts {
   /** Whether the members have reported, and have found each other. */
   isSettled: boolean;
   isOwnRing: boolean;
+  /** Whether a server's node waits for `ring init`, and no node that reports may have a ring. */
+  needsFounding?: boolean;
   /** This tab's nodes, if every one of them has stopped with an error. */
   allFailed: string[];
   /** The server through which the page watches the ring, if there is one. */
@@ -130,6 +132,7 @@ function connectionOf(facts: LiveFacts, hasRing: boolean): Statement | undefined
   if (suspended.length > 0 && nodes.every(({ state }) => state !== 'up')) {
     return { is: 'suspended', nodes: suspended };
   }
+  if (facts.needsFounding) return { is: 'not-founded' };
   if (hasRing) return isSilent && address ? { is: 'disconnected', address } : undefined;
   if (facts.isOwnRing) return { is: 'starting' };
   if (address) return { is: 'connecting', address };

@@ -169,6 +169,9 @@ const SENTENCES: Sentences = {
     })[state],
   'no-ring': () =>
     'Every running node has lost its disk. The ring forms again when all members reach each other.',
+  'not-founded': () =>
+    'No node has a ring. If this is a new ring, run “ring init” once, in a terminal. ' +
+    'If the ring has existed, start its surviving nodes instead.',
   'removal-waits': ({ node }) =>
     `${markNode(node)}’s removal is waiting: ${markNode(node)} is down, and this key’s remaining replicas are refilling.`,
   'too-small': ({ members, r, w }) =>

@@ -123,6 +123,8 @@ export type RingStatement =
   | { is: 'own-node'; node: string; state: 'waiting' | 'joining' | 'leaving' }
   /** Every running node has lost its disk. */
   | { is: 'no-ring' }
+  /** The server's nodes wait for a member of their ring, or for `ring init`. */
+  | { is: 'not-founded' }
   | { is: 'removal-waits'; node: string }
   | { is: 'too-small'; members: number; r: number; w: number }
   | { is: 'forming' }

@@ -211,3 +211,19 @@ test.runIf(process.platform === 'linux').each([
   expect(await scrubbed(journal).then(String, String)).toBe(expected);
   await journal.close();
 });
+
+test.each([
+  ['an append', false, false],
+  ['a replacement', true, true],
+])('the note of a clean stop is gone after %s', async (_, replace, isKeptMeanwhile) => {
+  const note = join(folder, 'journal.end');
+  new JournalFile(folder).cleanStop.write('salt 9');
+  const journal = new JournalFile(folder);
+  await journal.load();
+  expect(journal.cleanStop.read()).toBe('salt 9\n');
+  const appended = journal.append(bytes('new'), replace);
+  expect(existsSync(note)).toBe(isKeptMeanwhile);
+  await appended;
+  expect([existsSync(note), journal.cleanStop.read()]).toEqual([false, '']);
+  await journal.close();
+});

@@ -1,11 +1,13 @@
 /** A journal in a folder of its own: one file that grows, and now and then is written anew. */
 
-import { constants, fstatSync, type Stats, statfsSync, statSync, writeSync } from 'node:fs';
+import { constants, fstatSync, type Stats, statSync, writeSync } from 'node:fs';
 import { copyFile, type FileHandle, link, open, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { Journal } from '../../../shared/host/peerhost.ts';
+import { CleanStopNote } from './clean-stop.ts';
 import { alignedBuffer, isBadSector, readAroundBadSectors, readDirectly } from './disk-reads.ts';
 import { makeFolder, syncFolder } from './durable.ts';
+import { freeBytes } from './free-space.ts';
 import { renameWithRetries } from './rename.mjs';
 
 /** What people keep in a ring is for its owner's eyes. */
@@ -29,6 +31,7 @@ const throwLost: OnLost = (cause) => {
 };
 
 export class JournalFile implements Journal {
+  readonly cleanStop: CleanStopNote;
   readonly #folder: string;
   readonly #path: string;
   /** Where a new journal lies until it is whole. */
@@ -62,6 +65,7 @@ export class JournalFile implements Journal {
     this.#path = join(folder, 'journal');
     this.#beside = `${this.#path}.new`;
     this.#open = opener;
+    this.cleanStop = new CleanStopNote(folder);
   }
 
   /**
@@ -163,8 +167,11 @@ export class JournalFile implements Journal {
   async append(bytes: Uint8Array, replace: boolean): Promise<void> {
     // Extending a file of the expected length overwrites nothing, and that is cheap to check.
     if (replace || this.#isResized(fstatSync(this.#opened().fd))) this.#checkAll();
+    if (!replace) this.cleanStop.delete();
     await this.#operate(() => (replace ? this.#replace(bytes) : this.#extend(bytes)));
     this.#checkAll();
+    // Until a short journal has been replaced, only the note shows that it is damaged.
+    if (replace) this.cleanStop.delete();
   }
 
   async #extend(bytes: Uint8Array): Promise<void> {
@@ -184,21 +191,11 @@ export class JournalFile implements Journal {
 
   /** A journal is written anew when it is twice as long as what it holds: so much room it needs. */
   isFull(): boolean {
-    return this.#freeBytes() < this.#length / 2 + SPARE_BYTES;
+    return freeBytes(this.#folder) < this.#length / 2 + SPARE_BYTES;
   }
 
   isOutOfSpace(error: unknown): boolean {
     return ['ENOSPC', 'EDQUOT'].includes((error as NodeJS.ErrnoException).code ?? '');
-  }
-
-  #freeBytes(): number {
-    try {
-      const { bavail, bsize } = statfsSync(this.#folder);
-      return bavail * bsize;
-    } catch {
-      // Not every system tells: then an append that fails does.
-      return Infinity;
-    }
   }
 
   /** A second name takes no room. Only the newest is kept, so that a bad disk does not fill up. */
@@ -226,7 +223,7 @@ export class JournalFile implements Journal {
   /** Whoever looks, at whatever moment, finds the old journal or the new one, whole. */
   async #replace(bytes: Uint8Array): Promise<void> {
     // Each attempt would fill the disk for every other program.
-    if (this.#freeBytes() < bytes.length) {
+    if (freeBytes(this.#folder) < bytes.length) {
       const message = `compacting the journal needs ${bytes.length} free bytes`;
       throw Object.assign(new Error(message), { code: 'ENOSPC' });
     }

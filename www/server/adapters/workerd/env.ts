@@ -16,7 +16,7 @@ export interface Env {
   DYNAMO_SECRET?: string;
   /** The ring's name. */
   RING: string;
-  /** Its nodes here, with commas between them. The first founds the ring. */
+  /** Its nodes here, with commas between them. `ring init` founds the ring through the first. */
   NODES: string;
   /** Zones with commas between them, through which the nodes take turns. */
   ZONES?: string;
@@ -32,8 +32,6 @@ export interface Env {
   RUN_MS?: string;
   /** How soon a node that ended while the ring was awake is back; 20 s, when it is not said. */
   ALARM_MS?: string;
-  /** How long a node on empty storage delays "not found", in case its ring exists elsewhere. */
-  GRACE_MS?: string;
   /** The most data that one node stores, in MiB. */
   STORE_MIB?: string;
   /** `true` lets anybody with the secret kill nodes, erase their journals and partition them. */
@@ -78,10 +76,6 @@ export const zones = (env: Env): NodeZones => inTurns(nodes(env), listed(env.ZON
 export const awakeMs = (env: Env): number => Number(env.AWAKE_MS) || AWAKE_MS;
 export const runMs = (env: Env): number => Number(env.RUN_MS) || RUN_MS;
 export const alarmMs = (env: Env): number => Number(env.ALARM_MS) || ALARM_MS;
-/** Returns `undefined` for the default. Zero is a valid setting. */
-export function graceMs({ GRACE_MS }: Env): number | undefined {
-  return /^\d+$/.test(String(GRACE_MS)) ? Number(GRACE_MS) : undefined;
-}
 
 function listed(text = ''): string[] {
   const all = text.split(',').map((one) => one.trim());

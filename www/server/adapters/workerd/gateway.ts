@@ -67,8 +67,11 @@ async function toNode(request: Request, env: Env, requested?: string): Promise<R
   if (requested !== undefined && !all.includes(requested)) {
     throw new Refusal(404, `node: found ${requested}, allowed ${all.join(', ')}`);
   }
+  // One object founds the ring, so that concurrent requests cannot found two.
+  const isInit = /^\/rings\/[^/]+\/init$/.test(new URL(request.url).pathname);
+  const chosen = isInit ? all[0] : requested;
   const first = Math.floor(Math.random() * all.length);
-  const names = requested ? [requested] : [...all.slice(first), ...all.slice(0, first)];
+  const names = chosen ? [chosen] : [...all.slice(first), ...all.slice(0, first)];
   request.headers.delete(SIBLING);
   try {
     return await toFirstWorking(request, env, names);

@@ -5,17 +5,16 @@
  */
 
 import { DurableObject } from 'cloudflare:workers';
-import type { RingSettings, RingStatus } from '../../../shared/generated/api.ts';
-import { PeerHost } from '../../../shared/host/peerhost.ts';
+import type { RingSettings } from '../../../shared/generated/api.ts';
+import { foundingAdvice, MEMBER_WAIT_MS } from '../../../shared/host/founding.ts';
+import { type HostOptions, PeerHost } from '../../../shared/host/peerhost.ts';
 import { CLOSE } from '../../../shared/links/link.ts';
 import { encodeRejection } from '../../../shared/links/rejection.ts';
 import type { FaultState } from '../../../shared/observer/faults.ts';
 import type { Handshake, PeerOptions } from '../../../shared/peer.ts';
 import { logIgnoredSetting, settingsIn } from '../../../shared/ring-settings.ts';
 import { isTrap } from '../../../shared/trap.ts';
-import { zonesOfNodes } from '../../../shared/zones.ts';
 import { answered, hasSecret, notYet, Refusal } from '../../http/answer.ts';
-import { withGracePeriod } from '../../http/grace-period.ts';
 import { checkOrigin } from '../../http/origins.ts';
 import { ringApi } from '../../http/routes/api.ts';
 import type { RingNode } from '../../http/service.ts';
@@ -25,7 +24,6 @@ import {
   addressOf,
   allowsFaults,
   type Env,
-  graceMs,
   nameOf,
   nodes,
   objectOf,
@@ -49,6 +47,8 @@ import { dial, Socket } from './sockets.ts';
 const HAS_LEFT = 'has-left';
 /** The storage key of the injected faults, which outlast sleep and eviction. */
 const FAULTS = 'faults';
+/** The storage key of the members that a killed node knew, in case all their disks are erased. */
+const FORMER = 'former-members';
 /** The storage key of the time until which a node that fell asleep healthy counts as healthy. */
 const HEALTHY_UNTIL = 'healthy-until';
 const HEALTHY_MS = 3_600_000;
@@ -65,8 +65,6 @@ export class NodeObject extends DurableObject<Env> {
   /** The HTTP requests in progress. */
   #requests = 0;
   #host: PeerHost | null = null;
-  /** The host with a grace period, if it started on empty storage. */
-  #graced: RingNode | null = null;
   #gathering: Gathering | null = null;
   #starting: Promise<PeerHost> | null = null;
   #startedAt = 0;
@@ -185,8 +183,7 @@ export class NodeObject extends DurableObject<Env> {
   /** Wakes the whole ring and returns this node. */
   async #wake(): Promise<RingNode> {
     const host = await this.#startForClient();
-    const node = this.#graced ?? host;
-    return this.#gathering?.gather(node) ?? node;
+    return this.#gathering?.gather(host) ?? host;
   }
 
   async #startForClient(): Promise<PeerHost> {
@@ -261,7 +258,6 @@ export class NodeObject extends DurableObject<Env> {
     const options = this.#options(name);
     const log = (line: string): void => console.error(`${name}: ${line}`);
     logIgnoredSetting(options.config, log);
-    let isNew = false;
     const host = await PeerHost.start({
       ring: env.RING,
       secret: secret(env),
@@ -272,17 +268,26 @@ export class NodeObject extends DurableObject<Env> {
       faults: this.#storedFaults(),
       faultTarget: { store: (state) => ctx.storage.kv.put(FAULTS, state) },
       unavailable: notYet,
-      make: async (journal, mayFound) => {
-        isNew = journal.length === 0;
+      ...ctx.storage.kv.get<Pick<HostOptions, 'formerMembers' | 'formerZones'>>(FORMER),
+      onKilled: (former) => ctx.storage.kv.put(FORMER, former),
+      founding: {
+        hasSeeds: false,
+        isSecretNew: false,
+        founders: nodes(env),
+        zones: zones(env),
+        isFoundedElsewhere: () => this.#isFounded(),
+      },
+      make: async (journal) => {
         const peer = new Peer(JSON.stringify(options), journal);
         this.#beganOutside = !peer.isMember();
-        if (peer.isMember()) return peer;
+        if (peer.isMember()) {
+          if (!this.#storedFaults()?.killed) ctx.storage.kv.delete(FORMER);
+          return peer;
+        }
         peer.free();
         // `CONFIG` need not repeat the settings that the ring has stored.
         const config = { ...(await this.#siblingSettings()), ...options.config };
-        const found = mayFound && name === nodes(env)[0] && !(await this.#isFounded());
-        const text = JSON.stringify({ ...options, config, found });
-        return Peer.withFounders(text, journal, found ? nodes(env) : []);
+        return new Peer(JSON.stringify({ ...options, config }), journal);
       },
       packets: Peer,
       journal: this.#journal(),
@@ -293,9 +298,11 @@ export class NodeObject extends DurableObject<Env> {
     });
     this.#host = host;
     this.#hasFailedToStart = false;
-    const isUncontacted = ({ members }: RingStatus) =>
-      members.every((member) => nodes(env).includes(member.name));
-    this.#graced = isNew ? withGracePeriod(host, isUncontacted, graceMs(env)) : null;
+    if (name === nodes(env)[0] && host.needsFounding()) {
+      const advise = () => host.needsFounding() && log(`no node has a ring. ${foundingAdvice()}`);
+      // By then, a `ring init` that has woken the node has founded the ring.
+      setTimeout(advise, 2 * MEMBER_WAIT_MS);
+    }
     const ping = (sibling: string) => objectOf(env, sibling).fetch(`http://node${PING_PATH}`);
     this.#gathering = new Gathering(host, this.#siblings, ping);
     this.#startedAt = Date.now();
@@ -313,7 +320,6 @@ export class NodeObject extends DurableObject<Env> {
       config: JSON.parse(env.CONFIG || '{}'),
       kept_mib_max: storeMib(env),
       zone: zones(env).get(name),
-      founder_zones: zonesOfNodes(nodes(env), zones(env)),
     };
   }
 
@@ -343,11 +349,15 @@ export class NodeObject extends DurableObject<Env> {
 
   /** Whether a sibling is in the ring already: this node may be new at the head of the list. */
   async #isFounded(): Promise<boolean> {
+    this.#schedule.renew();
     const responses = this.#schedule.announce();
     await Promise.allSettled(responses);
     const isMember = async (response: Promise<Response>) =>
       (await (await response).json<{ isMember: boolean }>()).isMember;
-    return (await firstFinding(responses, isMember)) ?? false;
+    const isFounded = await firstFinding(responses, isMember).catch((error: unknown) => {
+      throw notYet(`another node may have the ring, but does not respond: ${error}`);
+    });
+    return isFounded ?? false;
   }
 
   #stop(): void {
@@ -356,7 +366,6 @@ export class NodeObject extends DurableObject<Env> {
     ctx.storage.kv.put(HEALTHY_UNTIL, this.#isKnownHealthy() ? Date.now() + HEALTHY_MS : 0);
     if (host?.hasLeft()) ctx.storage.kv.put(HAS_LEFT, true);
     this.#host = null;
-    this.#graced = null;
     this.#gathering = null;
     this.#starting = null;
     this.#beganOutside = false;

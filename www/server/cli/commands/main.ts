@@ -75,6 +75,12 @@ const COMMANDS: Command[] = [
     load: () => import('./progress.ts'),
   },
   {
+    name: 'ring init',
+    synopsis: '[OPTIONS]',
+    summary: 'found a new ring whose nodes were given their secret',
+    load: () => import('./ring-init.ts'),
+  },
+  {
     name: 'ring status',
     synopsis: '[--json]',
     summary: 'show the settings and members of a ring',

@@ -1,8 +1,9 @@
 /** Gives the edge ring the guards of a Node process. */
 
-import { readdirSync, statfsSync, statSync } from 'node:fs';
+import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { initSync, Peer } from '../../../pkg/dynamo_peer.js';
+import { freeBytes } from '../../adapters/node/free-space.ts';
 import { readModule } from '../../adapters/node/modules.ts';
 import { stopBecause } from '../ending.ts';
 import { BadFlag } from '../flags.ts';
@@ -25,16 +26,6 @@ export function checkZones(nodes: string[], zones: string[]): void {
 export function checkSpace(host: string, folder: string): void {
   if (freeBytes(folder) >= SPARE_BYTES) return;
   stopBecause(host, `the disk of ${folder} is full; free space there, and start it again`);
-}
-
-function freeBytes(folder: string): number {
-  try {
-    const { blocks, bavail, bsize } = statfsSync(folder);
-    // A file system that does not know its size reports no blocks, or an error.
-    return blocks > 0 ? bavail * bsize : Infinity;
-  } catch {
-    return Infinity;
-  }
 }
 
 /**

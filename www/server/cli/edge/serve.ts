@@ -1,11 +1,12 @@
 /** Runs a ring on a local workerd, for `dynamo-playground edge` and for `npm run edge`. */
 
 import { existsSync, readFileSync } from 'node:fs';
-import type { RingStatus } from '../../../shared/generated/api.ts';
+import type { MemberStatus, RingStatus } from '../../../shared/generated/api.ts';
 import { writeWhole } from '../../adapters/node/durable.ts';
 import { readModule } from '../../adapters/node/modules.ts';
 import { endWith, stopBecause } from '../ending.ts';
 import { modesOf, storeMibOf } from '../flags.ts';
+import { initAdvice } from '../init-advice.ts';
 import { ownFolder } from '../own-folder.ts';
 import { endWithParent } from '../parent.mjs';
 import { printableLink } from '../secret-link.ts';
@@ -86,22 +87,29 @@ async function serve(flags: Flags, launcher: Launcher): Promise<void> {
   store('nodes', nodes.join(','));
   const ADDRESS = `http://127.0.0.1:${port}`;
   const names = { RING, NODES: nodes.join(','), ZONES, ADDRESS, ORIGINS, ALLOW_FAULTS: 'true' };
-  // No ring can exist yet with a secret that was just generated.
-  const grace: Variables = isNewSecret ? { GRACE_MS: '0' } : {};
   // This machine counts no CPU time.
-  const bindings = { DYNAMO_SECRET: secret, ...names, ...grace, ...limit, CONFIG, RUN_MS: '60000' };
+  const bindings = { DYNAMO_SECRET: secret, ...names, ...limit, CONFIG, RUN_MS: '60000' };
   await superviseWorkerd(HOST, { script, port, folder, bindings, site, readModule }, (how) =>
     stopBecause(HOST, `workerd has ended (${how}). Start it again`, 70),
   );
   if (launcher.isTiedToParent) endWithParent();
-  await founded(ADDRESS, secret, nodes);
+  // No ring can exist yet with a secret that was just generated.
+  if (isNewSecret) await foundRing(ADDRESS, secret);
+  await startNodes(ADDRESS, secret, nodes);
   check();
   // Existing journals have now accepted the secret and the settings.
   storeSecret();
   store('settings', CONFIG);
-  const removed = await removedNodes(ADDRESS, secret);
+  const members = await membersOf(ADDRESS, secret);
+  // The folder still lists the nodes that have left the ring, or are leaving it.
+  const removed = (members ?? []).flatMap((one) => (one.membership === 'member' ? [] : one.name));
   const isMember = (_: string, at: number) => !removed.includes(nodes[at] ?? '');
   tell(ADDRESS, data, secret, nodes.filter(isMember), zones.filter(isMember));
+  if (members?.length === 0) {
+    const advice = initAdvice(ADDRESS, `${data}/secret`);
+    console.log(`\nNo node has a ring yet, so all answer 503. ${advice}\n`);
+  }
+  console.log('Stop it with Ctrl+C. It keeps its data for the next start.');
 }
 
 /** The journals have the settings too, but a new node, or one that has lost its disk, has none. */
@@ -110,8 +118,19 @@ function storedSettings(data: string): object {
   return existsSync(file) ? JSON.parse(readFileSync(file, 'utf8')) : {};
 }
 
-/** Each node is asked once: that starts it, and the founder takes in the others. */
-async function founded(address: string, secret: string, nodes: string[]): Promise<void> {
+async function foundRing(address: string, secret: string): Promise<void> {
+  const headers = { Authorization: `Bearer ${secret}` };
+  const response = await asked(
+    `${address}/rings/${RING}/init?new_secret=true`,
+    headers,
+    HOST,
+    'POST',
+  );
+  if (!response.ok) throw new StartError(`${HOST} failed to start: ${await response.text()}`);
+}
+
+/** Asks each node once, which starts it. */
+async function startNodes(address: string, secret: string, nodes: string[]): Promise<void> {
   const headers = { Authorization: `Bearer ${secret}` };
   for (const name of nodes) {
     const response = await asked(`${address}/nodes/${name}/rings/${RING}`, headers, `Node ${name}`);
@@ -123,24 +142,24 @@ async function founded(address: string, secret: string, nodes: string[]): Promis
   }
 }
 
-/** Returns the nodes that have left the ring, or are leaving it. The folder still lists them. */
-async function removedNodes(address: string, secret: string): Promise<string[]> {
+/** Returns the present and former members, or null if every node is killed. */
+async function membersOf(address: string, secret: string): Promise<MemberStatus[] | null> {
   const headers = { Authorization: `Bearer ${secret}` };
   const response = await asked(`${address}/rings/${RING}/members`, headers, HOST);
-  // Every member may be killed.
-  if (!response.ok) return [];
-  const { members }: RingStatus = await response.json();
-  return members
-    .filter(({ membership }) => membership === 'removed' || membership === 'leaving')
-    .map(({ name }) => name);
+  return response.ok ? ((await response.json()) as RingStatus).members : null;
 }
 
 /** A runtime that has just begun, on a busy machine, may close a connection without an answer. */
-async function asked(url: string, headers: HeadersInit, subject: string): Promise<Response> {
+async function asked(
+  url: string,
+  headers: HeadersInit,
+  subject: string,
+  method = 'GET',
+): Promise<Response> {
   const signal = AbortSignal.timeout(STARTED_MS);
   for (;;) {
     try {
-      return await fetch(url, { headers, signal });
+      return await fetch(url, { method, headers, signal });
     } catch (thrown) {
       const { cause, message } = thrown as Error & { cause?: Error };
       const why = cause?.message ?? message;
@@ -173,5 +192,4 @@ function tell(
   console.log(`Its secret is in ${file}. ${userShell().invitation}`);
   console.log(`  ${curl(first, '-X', 'PUT', '-d', 'hello')}`);
   console.log(`  ${curl(second)}`);
-  console.log('Stop it with Ctrl+C. It keeps its data for the next start.');
 }

@@ -8,6 +8,7 @@ import { aboutRoutes } from './about.ts';
 import { exportPage } from './export.ts';
 import { health } from './health.ts';
 import { importBatch } from './import.ts';
+import { init } from './init.ts';
 import { keyInPath, keyInQuery } from './keys.ts';
 import { member, members } from './members.ts';
 import { ringHealth } from './ring-health.ts';
@@ -21,6 +22,7 @@ export const RING_ROUTES: Route<RingService>[] = [
   keyInPath,
   health,
   ringHealth,
+  init,
   members,
   member,
   exportPage,

@@ -46,6 +46,7 @@ const OVERRULING: readonly Statement['is'][] = [
   'refused',
   'own-node',
   'no-ring',
+  'not-founded',
 ];
 
 /** These tell of the members, until the visitor's next request. */

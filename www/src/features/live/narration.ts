@@ -139,6 +139,7 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
     nodes: ring.members.map((member) => nodeOf(ring, commands, member)),
     isSettled: ring.isSettled,
     isOwnRing: visit.kind === 'own',
+    needsFounding: needsFounding(ring),
     allFailed: local?.names.length === 0 ? [...local.failed].sort() : [],
     server: visit.kind === 'own' || visit.isClass ? '' : (link?.via ?? ''),
     refusal: address && reason ? { address, reason } : undefined,
@@ -169,6 +170,14 @@ function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
     focus: focusOf(run, ui.selection.key),
     key: ring.key === CART ? CART : ring.key && ui.selection.key,
   };
+}
+
+function needsFounding({ reports }: LiveRing): boolean {
+  const all = [...(reports?.nodes.values() ?? [])].flatMap(({ report }) => report ?? []);
+  return (
+    all.some((report) => report.needsFounding) &&
+    all.every(({ node }) => node?.membership === 'joining')
+  );
 }
 
 /** Returns the cart's repairs since the latest request or fault, as far as the picture has shown them. */

@@ -34,6 +34,7 @@ const OVERRULING: readonly Statement['is'][] = [
   'refused',
   'suspended',
   'no-ring',
+  'not-founded',
 ];
 
 const NO_SHOPPERS = 'No shoppers are running.';
