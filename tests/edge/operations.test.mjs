@@ -107,6 +107,8 @@ test('a founder that lost its folder never reports a stored key as missing', asy
   await a.process.kill();
   rmSync(a.data, { recursive: true });
   await a.start();
+  assert.notEqual((await a.client.get(KEYS[0])).status, 404);
+  await statusWhen(a.client, ({ problem }) => !problem);
   await assertAll(a, ['old']);
   await a.process.said(/the refill is complete/);
   assert.equal((await a.client.get('missing')).status, 404);
