@@ -13,7 +13,8 @@ import { Client, freePort, gone, read, SECRET } from './support/ring.mjs';
 const program = releasedProgram();
 /** A busy machine can hold up a disk for longer than the default request timeout. */
 const timers = 'request_timeout_ms=5000';
-const untilHealthy = ({ client }) => ring(client, ['health', '--wait', '180']);
+/** The nodes of the last release have no nonce. */
+const untilHealthy = ({ client }) => ring(client, ['health', '--wait', '180', '--send-secret']);
 
 /** Stops the whole ring, and starts this release on its folders. */
 async function upgrade(members) {

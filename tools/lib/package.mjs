@@ -19,7 +19,7 @@ export async function buildCommand() {
   copyFileSync(await bundleWorker(), `${FOLDER}/edge-worker.mjs`);
   // Each is one file, so that a browser can import it without a bundler.
   for (const name of ['sim', 'client', 'node']) {
-    await bundle(name, `www/api/${name}.ts`, { plugins: [modulesInDist] });
+    await bundle(name, `www/api/${name}.ts`, { plugins: [modulesInDist], noExternal: /@noble/ });
   }
   const how = ['--ignoreConfig', '--strict', '--target', 'es2022', '--lib', 'esnext,dom'];
   const what = ['--declaration', '--emitDeclarationOnly', '--moduleResolution', 'bundler'];
@@ -32,16 +32,20 @@ export async function buildCommand() {
 /**
  * @param {string} name
  * @param {string} entry
- * @param {{ minify?: boolean, plugins?: import('vite').Plugin[] }} options
+ * @param {{ minify?: boolean, plugins?: import('vite').Plugin[], noExternal?: RegExp }} options
  */
-async function bundle(name, entry, { minify = false, plugins = [] }) {
+async function bundle(
+  name,
+  entry,
+  { minify = false, plugins = [], noExternal = /quickjs|@exodus/ },
+) {
   const { build } = await import('vite');
   await build({
     root,
     configFile: false,
     logLevel: 'warn',
     plugins,
-    ssr: { noExternal: /quickjs|@exodus/ },
+    ssr: { noExternal },
     build: {
       ssr: true,
       outDir: FOLDER,

@@ -64,7 +64,7 @@ function scripted(replies: Reply[], options: Partial<ClientOptions<unknown>> = {
     return reply();
   });
   const all = { nodes: ['a', 'b'], ring: 'r', secret: 'f'.repeat(32), attempts: 1, ...options };
-  return { client: new Client(all), sent, queries, stored };
+  return { client: new Client({ ...all, sendSecret: true }), sent, queries, stored };
 }
 
 test.each<[Reply[], boolean, number]>([

@@ -21,7 +21,7 @@ function ringOf(nodes: Record<string, Behaviour>) {
     return nodes[host]?.(signal as AbortSignal);
   });
   const options = { nodes: Object.keys(nodes), ring: 'r', secret: 'f'.repeat(32), codec: text };
-  const client = new Client({ ...options, attempts: 2 });
+  const client = new Client({ ...options, attempts: 2, sendSecret: true });
   /** Returns the values, or the error. */
   const get = async (deadlineMs?: number) => {
     const controller = new AbortController();

@@ -1,6 +1,8 @@
 /** Sends a request to one node after another, and classifies its failure. */
 
+import { noNonceError, nonceIn, offersNoNonce } from '../shared/http-token.js';
 import { sleep } from '../shared/sleep.js';
+import type { Credential } from './credential.js';
 
 /** A request that failed. */
 export class DynamoError extends Error {
@@ -17,11 +19,19 @@ export class DynamoError extends Error {
   }
 }
 
+export interface Endpoint {
+  /** The node's URL, without `/rings/…`. */
+  url: string;
+  nonceUrl: string;
+  credential: Credential;
+}
+
 export interface NodeRequest {
   method: 'GET' | 'PUT' | 'DELETE';
   /** Appended to a node's URL. */
   path: string;
-  headers: Headers;
+  /** Without `Authorization`, which depends on the node. */
+  headers: [string, string][];
   body?: Uint8Array;
   signal?: AbortSignal;
   /** Whether a response is the result. By default, that of a request for a key. */
@@ -44,6 +54,18 @@ interface Failure {
   retryAt?: number;
 }
 
+/** A response to the request for a nonce that has none. */
+class NoNonce extends Error {
+  readonly failure: Failure;
+
+  constructor(response: NodeResponse) {
+    super();
+    this.failure = { ...failureOf(response), definite: true };
+    if (offersNoNonce(response.status))
+      this.failure.message = noNonceError(this.failure.message, 'sendSecret: true');
+  }
+}
+
 const FIRST_PAUSE_MS = 200;
 const PAUSE_MAX_MS = 5_000;
 /** A node that asks for a longer wait is not tried again in the same call. */
@@ -54,13 +76,13 @@ const TIMER_MAX_MS = 2 ** 31 - 1;
 const NOT_SENT = /^(ECONNREFUSED|ENOTFOUND|EAI_AGAIN|UND_ERR_CONNECT_TIMEOUT|bad port)$/;
 
 export class Failover {
-  readonly #nodes: readonly string[];
+  readonly #nodes: readonly Endpoint[];
   readonly #timeoutMs: number;
   readonly #rounds: number;
   /** Where the next call starts: the node that answered last, or the one after a failure. */
   #preferred = 0;
 
-  constructor(nodes: readonly string[], timeoutMs: number, rounds: number) {
+  constructor(nodes: readonly Endpoint[], timeoutMs: number, rounds: number) {
     this.#nodes = nodes;
     this.#timeoutMs = timeoutMs;
     this.#rounds = rounds;
@@ -84,7 +106,7 @@ export class Failover {
           cause: request.signal.reason,
         });
       }
-      const node = this.#nodes[index] ?? '';
+      const node = this.#nodes[index] as Endpoint;
       const outcome = isSkipped ? previous : await this.#attempt(node, request);
       if ('body' in outcome) {
         this.#preferred = index;
@@ -97,14 +119,15 @@ export class Failover {
       if (isRetriable(status) && this.#preferred === index) this.#preferred = (index + 1) % length;
       if (!isRetriable(status) || attempt >= length * this.#rounds) {
         const effect = definite ? '' : ' (the write may have taken effect)';
-        throw new DynamoError(`${node}: ${message}${effect}`, definite, status, { cause });
+        throw new DynamoError(`${node.url}: ${message}${effect}`, definite, status, { cause });
       }
       if (attempt % length === 0) await sleep(backoffMs(attempt / length), request.signal);
     }
   }
 
-  async #attempt(node: string, request: NodeRequest): Promise<NodeResponse | Failure> {
-    const { method, path, headers } = request;
+  async #attempt(node: Endpoint, request: NodeRequest): Promise<NodeResponse | Failure> {
+    const { method, path } = request;
+    const { credential } = node;
     // Some supported browsers have no `AbortSignal.any`.
     const controller = new AbortController();
     const { signal } = controller;
@@ -113,17 +136,24 @@ export class Failover {
     const timer = setTimeout(timeOut, Math.min(this.#timeoutMs, TIMER_MAX_MS));
     request.signal?.addEventListener('abort', abort);
     const body = request.body as Uint8Array<ArrayBuffer> | undefined;
+    let mayHaveEffect = false;
     try {
-      const response = await fetch(node + path, { method, headers, body, signal });
-      const bytes = new Uint8Array(await response.arrayBuffer());
-      const received = { status: response.status, headers: response.headers, body: bytes };
-      return (request.isResult?.(received) ?? isResult(method, received))
-        ? received
-        : failureOf(received);
+      for (let isRepeat = false; ; isRepeat = true) {
+        const token = await credential.token(() => fetchNonce(node.nonceUrl, signal), signal);
+        const headers: HeadersInit = [...request.headers, ['Authorization', `Bearer ${token}`]];
+        mayHaveEffect = true;
+        const received = await exchange(node.url + path, { method, headers, body, signal });
+        if (request.isResult?.(received) ?? isResult(method, received)) return received;
+        if (received.status !== 401 || credential.isSecret || isRepeat) return failureOf(received);
+        // The node may have restarted with a new nonce.
+        mayHaveEffect = false;
+        credential.discard(token);
+      }
     } catch (thrown) {
+      if (thrown instanceof NoNonce) return thrown.failure;
       const { message, cause } = thrown as Error & { cause?: { code?: string; message?: string } };
       const reason = cause?.code ?? cause?.message ?? message;
-      const definite = NOT_SENT.test(reason);
+      const definite = !mayHaveEffect || NOT_SENT.test(reason);
       const isTimeout = signal.aborted && !request.signal?.aborted;
       const what = isTimeout ? `within ${this.#timeoutMs} ms` : `(${reason})`;
       return { message: `no response ${what}`, status: 0, definite, cause: thrown };
@@ -131,6 +161,29 @@ export class Failover {
       clearTimeout(timer);
       request.signal?.removeEventListener('abort', abort);
     }
+  }
+}
+
+async function exchange(url: string, init: RequestInit): Promise<NodeResponse> {
+  const response = await fetch(url, init);
+  const body = new Uint8Array(await response.arrayBuffer());
+  return { status: response.status, headers: response.headers, body };
+}
+
+async function fetchNonce(url: string, signal: AbortSignal): Promise<string> {
+  // After a redirect, the token for a running node would go to the address that redirected.
+  const response = await exchange(url, { redirect: 'manual', signal });
+  const nonce = response.status === 200 && nonceIn(jsonOf(response.body));
+  if (!nonce) throw new NoNonce(response);
+  return nonce;
+}
+
+function jsonOf(body: Uint8Array): unknown {
+  try {
+    return JSON.parse(new TextDecoder().decode(body));
+  } catch {
+    // Not from a node: a proxy's error page, for example.
+    return null;
   }
 }
 
@@ -142,12 +195,7 @@ function isResult(method: string, { status, headers }: NodeResponse): boolean {
 }
 
 function failureOf({ status, headers, body }: NodeResponse): Failure {
-  let reported: { error?: string; definite?: boolean } | null = null;
-  try {
-    reported = JSON.parse(new TextDecoder().decode(body));
-  } catch {
-    // Not from a node: a proxy's error page, for example.
-  }
+  const reported = jsonOf(body) as { error?: string; definite?: boolean } | null;
   const definite = reported?.definite ?? (status >= 400 && status < 500);
   const message = reported?.error ?? `unexpected response, status ${status}`;
   return { message, status, definite, retryAt: performance.now() + retryAfterMs(headers) };

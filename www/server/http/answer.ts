@@ -1,6 +1,7 @@
 /** Responses, errors, bounded reading of request bodies, and authentication. */
 
 import { fileText } from '../../shared/file-text.ts';
+import { nonceOfToken } from '../../shared/http-token.ts';
 import { isTrap } from '../../shared/trap.ts';
 
 /** An answer in place of the one that was asked for. */
@@ -168,17 +169,31 @@ export function isSame(one: string, other: string): boolean {
   return difference === 0;
 }
 
-/** Throws status 401 unless the request's bearer token is `secret`, in either case. */
-export function checkSecret(request: Request, secret: string): void {
-  if (hasSecret(request, secret)) return;
-  const found = tokenOf(request) ? 'a different secret' : 'no secret';
-  const why = `Authorization: found ${found}, allowed Bearer and the secret, 32 hex digits`;
-  throw new Refusal(401, why, { 'WWW-Authenticate': 'Bearer' });
+/** Throws status 401 unless `hasSecret` holds. */
+export function checkSecret(request: Request, secret: string, ownToken?: string): void {
+  if (hasSecret(request, secret, ownToken)) return;
+  const why = authenticationError(tokenOf(request), ownToken);
+  throw new Refusal(401, `Authorization: ${why}`, { 'WWW-Authenticate': 'Bearer' });
 }
 
-export function hasSecret(request: Request, secret: string): boolean {
+/** Whether the bearer token is `secret`, in either case, or the token for this process's nonce. */
+export function hasSecret(request: Request, secret: string, ownToken?: string): boolean {
   const token = tokenOf(request);
-  return token !== undefined && isSame(token.toLowerCase(), secret.toLowerCase());
+  if (token === undefined) return false;
+  if (ownToken !== undefined && isSame(token, ownToken)) return true;
+  return isSame(token.toLowerCase(), secret.toLowerCase());
+}
+
+function authenticationError(token: string | undefined, ownToken = ''): string {
+  const nonce = token && nonceOfToken(token);
+  if (nonce && nonce !== nonceOfToken(ownToken)) {
+    return (
+      'found a token for another process, allowed one for this node’s nonce. ' +
+      'Behind a load balancer, use HTTPS, or pass sendSecret: true or --send-secret'
+    );
+  }
+  const found = token ? 'a different secret' : 'no secret';
+  return `found ${found}, allowed Bearer and the secret, 32 hex digits`;
 }
 
 const tokenOf = (request: Request): string | undefined =>

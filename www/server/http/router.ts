@@ -1,6 +1,7 @@
 /** Serves a route table, with the rate limit, origin check and authentication of every API. */
 
 import { Hono } from 'hono';
+import { tokenFor } from '../../shared/http-token.ts';
 import { Buckets, type Rate } from '../../shared/rate.ts';
 import { checkSecret, errorResponse, Refusal, wrongMethod } from './answer.ts';
 import { checkOrigin, preflight, shared } from './origins.ts';
@@ -10,6 +11,8 @@ export interface RouterOptions {
   origins: readonly string[];
   /** Without a secret, every route is public. */
   secret?: string;
+  /** The token for this nonce is accepted like the secret. With `null`, no token is. */
+  nonce?: string | null;
   /** The only accepted value of the path parameter `{ring}`. */
   ring?: string;
   /** The limit per client address, if any. */
@@ -25,7 +28,8 @@ export function router<Service extends RouterOptions>(
   service: Service,
   validPaths: string,
 ): Handler {
-  const { origins, secret, ring, rate, now } = service;
+  const { origins, secret, nonce, ring, rate, now } = service;
+  const token = secret && nonce ? tokenFor(secret, nonce) : undefined;
   const buckets = rate && new Buckets(rate, now);
   // Match the encoded path: a key may contain any byte.
   const app = new Hono<Env>({ getPath: (_, options) => options?.env?.url.pathname ?? '/' });
@@ -67,7 +71,7 @@ export function router<Service extends RouterOptions>(
         if (req.method === 'OPTIONS') return preflight(req.raw, allow);
         const operation = operations.get(req.method);
         if (!operation) throw wrongMethod(req.method, allow);
-        if (secret !== undefined && !route.isPublic) checkSecret(req.raw, secret);
+        if (secret !== undefined && !route.isPublic) checkSecret(req.raw, secret, token);
         const params: Record<string, string> = req.param();
         if (params.ring !== undefined && params.ring !== ring) {
           throw new Refusal(404, `ring: found ${params.ring}, allowed ${ring}`);

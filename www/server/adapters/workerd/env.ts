@@ -1,5 +1,6 @@
 /** A deployment's variables and Durable Object bindings. */
 
+import { tokenFor } from '../../../shared/http-token.ts';
 import { secretError } from '../../../shared/secret.ts';
 import { inTurns, type NodeZones } from '../../../shared/zones.ts';
 import { Refusal } from '../../http/answer.ts';
@@ -14,6 +15,8 @@ export interface Env {
   SITE?: Fetcher;
   /** `wrangler secret put DYNAMO_SECRET`: 32 hex digits. Without it the API returns 503. */
   DYNAMO_SECRET?: string;
+  /** New at each start of a local workerd. Cloudflare has no such start, and serves HTTPS. */
+  NONCE?: string;
   /** The ring's name. */
   RING: string;
   /** Its nodes here, with commas between them. `ring init` founds the ring through the first. */
@@ -69,6 +72,8 @@ export function origins({ ADDRESS = '', ORIGINS }: Env): string[] {
 }
 
 export const secret = (env: Env): string => env.DYNAMO_SECRET?.trim() ?? '';
+export const token = (env: Env): string | undefined =>
+  env.NONCE ? tokenFor(secret(env), env.NONCE) : undefined;
 export const storeMib = (env: Env): number => Number(env.STORE_MIB) || STORE_MIB;
 export const allowsFaults = (env: Env): boolean => String(env.ALLOW_FAULTS) === 'true';
 export const nodes = (env: Env): string[] => listed(env.NODES);

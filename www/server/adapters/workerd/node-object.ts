@@ -33,6 +33,7 @@ import {
   secret,
   socketPath,
   storeMib,
+  token,
   zones,
 } from './env.ts';
 import { firstFinding, PING_PATH, toFirstWorking } from './failover.ts';
@@ -87,6 +88,7 @@ export class NodeObject extends DurableObject<Env> {
       }),
       origins: origins(env),
       hasDecodedHeaders: true,
+      nonce: env.NONCE ?? null,
     });
     this.#schedule = new SleepSchedule(ctx, env, {
       name: this.#name,
@@ -153,7 +155,9 @@ export class NodeObject extends DurableObject<Env> {
     if (this.#isUnavailable()) return false;
     if (this.#host) return true;
     const mayStart =
-      path === '/health' ? !this.#isKnownHealthy() : hasSecret(request, secret(this.env));
+      path === '/health'
+        ? !this.#isKnownHealthy()
+        : hasSecret(request, secret(this.env), token(this.env));
     return (
       !mayStart ||
       this.#startForClient().then(

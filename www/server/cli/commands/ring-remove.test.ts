@@ -79,7 +79,8 @@ test('a removal outlasts a reset of each of its connections', async () => {
   let requests = 0;
   const server = createServer((request, response) => {
     if (++requests % 2 === 1) return void request.socket.destroy();
-    const members = [{ name: 'N', membership: requests > 6 ? 'removed' : 'member', is_up: true }];
+    if (request.url?.endsWith('/nonce')) return void response.end(`{"nonce":"${'0'.repeat(32)}"}`);
+    const members = [{ name: 'N', membership: requests > 8 ? 'removed' : 'member', is_up: true }];
     response.end(JSON.stringify({ ...STATUS, members }));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');

@@ -2,6 +2,7 @@
 // Runs the worker on a local workerd.
 
 import { spawn } from 'node:child_process';
+import { randomBytes } from 'node:crypto';
 import { copyFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { createRequire } from 'node:module';
@@ -41,7 +42,9 @@ export async function startWorkerd({ script, readModule, onSpawn, port = 0, ...o
       writeFileSync(join(staging, `${name}_bg.wasm`), readModule(name));
     }
     const config = join(staging, 'config.capnp');
-    writeFileSync(config, configText({ ...options, port }));
+    // All objects share the nonce, because they share the port and stop together.
+    const bindings = { ...options.bindings, NONCE: randomBytes(16).toString('hex') };
+    writeFileSync(config, configText({ ...options, bindings, port }));
     const child = spawn(workerdPackage().default, ['serve', '--control-fd=3', config], {
       stdio: ['ignore', 'pipe', 'pipe', 'pipe'],
       env: { ...process.env, DYNAMO_SECRET: options.bindings.DYNAMO_SECRET ?? '' },

@@ -6,6 +6,13 @@ import { text as readText } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
 import { PAGE_KEYS_MAX } from '../../../shared/generated/limits.ts';
+import {
+  noNonceError,
+  nonceIn,
+  offersNoNonce,
+  sendsSecretTo,
+  tokenFor,
+} from '../../../shared/http-token.ts';
 import { Mistake } from '../../adapters/node/mistake.ts';
 import type { ExportPage } from '../../http/routes/export.ts';
 import { BadFlag, socketUrl } from '../flags.ts';
@@ -15,11 +22,13 @@ export const CONNECTION_OPTIONS = {
   url: { type: 'string' },
   ring: { type: 'string' },
   'secret-file': { type: 'string' },
+  'send-secret': { type: 'boolean' },
 } as const;
 
 export const CONNECTION_FLAGS_USAGE = `\
   --url ADDRESS        any node of the ring: HOST:PORT or a URL (default: DYNAMO_URL)
   --secret-file FILE   the file with the ring's secret (default: the value of DYNAMO_SECRET)
+  --send-secret        send the secret itself over plain HTTP, to a load balancer or an older node
   --ring RING          fail unless the node is in this ring`;
 
 export const CONNECTION_USAGE = `${CONNECTION_FLAGS_USAGE}
@@ -35,7 +44,12 @@ const TIMEOUT_MS = 60_000;
 // The commands hold one page at a time, but V8 would let its heap grow with their garbage.
 setFlagsFromString('--optimize-for-size --semi-space-growth-factor=1');
 
-export type ConnectionFlags = { [Name in keyof typeof CONNECTION_OPTIONS]?: string };
+export interface ConnectionFlags {
+  url?: string;
+  ring?: string;
+  'secret-file'?: string;
+  'send-secret'?: boolean;
+}
 
 /** A request whose body may have been too large for a proxy in front of the node. */
 export class BodyRefused extends Mistake {}
@@ -58,9 +72,13 @@ export class ErrorResponse extends Mistake {
 export class RingClient {
   readonly #url: string;
   readonly #secret: string;
+  readonly #sendsSecret: boolean;
   readonly #signal?: AbortSignal;
+  /** The token for the node's last known nonce. */
+  #token?: string;
 
-  private constructor(url: string, secret: string, signal?: AbortSignal) {
+  private constructor(url: string, secret: string, flags: ConnectionFlags, signal?: AbortSignal) {
+    this.#sendsSecret = sendsSecretTo(url, flags['send-secret']);
     this.#signal = signal;
     this.#url = url;
     this.#secret = secret;
@@ -78,12 +96,12 @@ export class RingClient {
     const named = flags.ring ?? /\/rings\/([^/]+)/.exec(address)?.[1];
     const socket = socketUrl('url', address, named ?? 'any');
     const base = socket.replace(/^ws/, 'http').replace(/\/rings\/[^/]+\/socket.*$/, '');
-    if (named) return new RingClient(`${base}/rings/${named}`, secret, signal);
+    if (named) return new RingClient(`${base}/rings/${named}`, secret, flags, signal);
     const { status, json } = await sendAgainIfReset('GET', `${base}/health`, { signal });
     if (!json?.ring && status >= 300 && status !== 404)
       throw new Mistake(json?.error ?? foreignStatus(base, status));
     if (!json?.ring) throw new Mistake(`${base} is not a node of a ring`);
-    return new RingClient(`${base}/rings/${json.ring}`, secret, signal);
+    return new RingClient(`${base}/rings/${json.ring}`, secret, flags, signal);
   }
 
   /** What an observer needs to connect to the same node. */
@@ -91,15 +109,34 @@ export class RingClient {
     return { address: `${this.#url.replace(/^http/, 'ws')}/socket`, secret: this.#secret };
   }
 
+  /** Returns the response to the request, or the failure of the request for a nonce. */
+  async #sendAuthenticated(method: string, path: string, body?: string): ReturnType<typeof send> {
+    const signal = this.#signal;
+    const sendWith = (token: string) => {
+      const headers = { Authorization: `Bearer ${token}` };
+      return sendAgainIfReset(method, this.#url + path, { headers, body, signal });
+    };
+    if (this.#sendsSecret) return sendWith(this.#secret);
+    if (this.#token) {
+      const response = await sendWith(this.#token);
+      // After a restart, the node has a new nonce.
+      if (response.status !== 401) return response;
+    }
+    const { status, json } = await sendAgainIfReset('GET', `${this.#url}/nonce`, { signal });
+    const nonce = status === 200 && nonceIn(json);
+    if (!nonce) {
+      if (!offersNoNonce(status)) return { status, json };
+      const error = noNonceError(json?.error ?? `status ${status}`, '--send-secret');
+      throw new ErrorResponse(`${this.#url}: ${error}`, status);
+    }
+    this.#token = tokenFor(this.#secret, nonce);
+    return sendWith(this.#token);
+  }
+
   /** Sends an idempotent request to a path below the ring's URL, and retries transient failures. */
   async request<T>(method: string, path: string, body?: string, pauses = RETRY_MS): Promise<T> {
-    const [headers, signal] = [{ Authorization: `Bearer ${this.#secret}` }, this.#signal];
     for (let attempt = 0; ; attempt++) {
-      const { status, json } = await sendAgainIfReset(method, this.#url + path, {
-        headers,
-        body,
-        signal,
-      });
+      const { status, json } = await this.#sendAuthenticated(method, path, body);
       if (status < 300 && json) return json as T;
       if (status === 413) {
         const size = `${Buffer.byteLength(body ?? '')} bytes`;
