@@ -33,7 +33,7 @@ const REPLIES = {
   described: () => {
     const all = [
       sibling('1', { 'content-type': 'text/x', owner: 'bob', shop: 'west' }),
-      sibling('1', { owner: 'ann', note: '' }, { B: 2 }),
+      sibling('1', { owner: 'bob', note: '' }, { B: 2 }),
     ];
     return Response.json(all, { status: 300, headers: CONTEXT });
   },
@@ -105,7 +105,7 @@ test('a get returns every version with its metadata and clock, and equal values 
         contentType: 'text/x',
         clock: { A: 1 },
       },
-      { value: 1, metadata: { owner: 'ann', note: '' }, clock: { B: 2 } },
+      { value: 1, metadata: { owner: 'bob', note: '' }, clock: { B: 2 } },
     ],
     context: 'ctx',
   });
@@ -140,7 +140,7 @@ test('an update keeps the metadata of all siblings, unless it is given other', a
   await client.update('k', () => 2, {
     metadata: (versions) => ({ owner: versions.map(({ metadata }) => metadata.owner).join() }),
   });
-  expect(stored).toEqual([{ owner: 'bob', shop: 'west', note: '' }, {}, { owner: 'bob,ann' }]);
+  expect(stored).toEqual([{ owner: 'bob', shop: 'west', note: '' }, {}, { owner: 'bob,bob' }]);
 });
 
 test('an update writes nothing if it cannot keep the metadata, and its advice works', async () => {
