@@ -35,10 +35,14 @@ export const watchedRings = (): RingLink[] => linksIn(WATCHED);
 
 export const rememberWatched = (link: RingLink): void => addLink(WATCHED, link);
 
+/** Asks the browser not to evict the journals. It may ask the user, and may refuse. */
+export function requestPersistence(): void {
+  void navigator.storage?.persist?.().catch(() => false);
+}
+
 /** So that the way back leads somewhere, the browser is asked to keep what the node stores too. */
 export function remember(link: RingLink): void {
-  // The browser may ask the user, and may refuse. The journals then stay evictable.
-  void navigator.storage?.persist?.().catch(() => false);
+  requestPersistence();
   addLink(RINGS, link);
 }
 

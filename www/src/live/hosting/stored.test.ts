@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { afterEach, expect, test, vi } from 'vitest';
+import type { LocalNodes } from '../../engine/peer/local-nodes';
 import { CART_RING, ownRingOf, SHOP_RING } from './stored';
 import { CLOSED, WindowMarks } from './window-marks';
 
@@ -29,4 +30,17 @@ test.each([
   vi.stubGlobal('localStorage', { getItem: () => null, setItem() {} });
   expect(CART_RING.replace({ nodes, zones }).hasLetterTokens).toBe(expected);
   expect(SHOP_RING.replace({ nodes, zones }).hasLetterTokens).toBe(false);
+});
+
+test('a tab asks for persistent storage when it founds a ring, and not at later visits', async () => {
+  const items = new Map<string, string>();
+  const persist = vi.fn().mockRejectedValue(new Error('denied'));
+  vi.stubGlobal('localStorage', { getItem: items.get.bind(items), setItem: items.set.bind(items) });
+  vi.stubGlobal('navigator', { storage: { persist } });
+  const names = [...'ABCDEF'];
+  const local = { names, journals: names, found() {}, resume() {} } as unknown as LocalNodes;
+  for (let visit = 0; visit < 2; visit++) {
+    await CART_RING.start(local, []);
+    expect(persist).toHaveBeenCalledOnce();
+  }
 });

@@ -6,7 +6,7 @@ import type { LocalNodes } from '../../engine/peer/local-nodes';
 import { letters } from '../../engine/peer/names';
 import { RingStore } from '../../engine/peer/ring-store';
 import { ZoneStore } from '../../engine/peer/zone-store';
-import { forget } from '../../state/rings';
+import { forget, requestPersistence } from '../../state/rings';
 import { SHOP_ZONES } from '../observing/zone-order';
 import { StartMark } from './unfinished-start';
 import { WindowMarks } from './window-marks';
@@ -75,7 +75,10 @@ export class OwnRing {
     const names = letters();
     const founders = Array.from({ length: nodes }, (): string => names.next().value);
     if (isFounded) await local.resume(former);
-    else await local.found(founders, zones);
+    else {
+      await local.found(founders, zones);
+      requestPersistence();
+    }
     if (local.journals.length === 0) {
       throw new Error('The browser has deleted this ring’s journals. Start over for a new ring.');
     }
