@@ -142,7 +142,7 @@ export const TIERS = {
       spec('real-rings/live-edge', 'runs on six Durable Objects'),
       spec('real-rings/live-edge', 'a forgotten page'),
       spec('real-rings/live-edge', 'names ring init'),
-      spec('real-rings/live-edge', 'non-ASCII metadata'),
+      spec('real-rings/live-edge', 'the package’s client'),
       spec('real-rings/live-frame'),
       spec('real-rings/live-hold', 'a coordinator that is killed'),
       spec('real-rings/live-hold', 'a script goes on'),

@@ -62,8 +62,17 @@ test('after a restart, the refused calls fetch one new nonce and succeed', async
 });
 
 test('no running node accepts what another program receives on a stopped node’s port', async () => {
-  const action = fc.constantFrom('put', 'put', 'restart', 'stop', 'stop with a nonce', 'refuse');
-  const steps = fc.array(fc.tuple(action, fc.constantFrom('a', 'b', 'c')), { size: 'medium' });
+  const action = fc.constantFrom<string[]>(
+    'put',
+    'put',
+    'restart',
+    'stop',
+    'stop with a nonce',
+    'refuse',
+  );
+  const steps = fc.array(fc.tuple(action, fc.constantFrom<string[]>('a', 'b', 'c')), {
+    maxLength: 12,
+  });
   let checked = 0;
   const property = fc.asyncProperty(steps, async (all) => {
     const running = new Map([...'abc'].map((host) => [host, start()]));
@@ -84,7 +93,7 @@ test('no running node accepts what another program receives on a stopped node’
           return new Response(null, { status: what === 'refuse' ? 401 : 503 });
         };
       }
-      for (const headers of captured.slice(-3)) {
+      for (const headers of captured.splice(0)) {
         expect([...headers].join()).not.toContain(SECRET);
         for (const node of running.values()) {
           expect((await node(new Request('http://h/rings/r', { headers }))).status).toBe(401);
@@ -93,7 +102,12 @@ test('no running node accepts what another program receives on a stopped node’
       }
     }
   });
-  await fc.assert(property, { numRuns: 30 });
+  const takeover: [string, string][] = [
+    ['put', 'a'],
+    ['stop', 'a'],
+    ['put', 'a'],
+  ];
+  await fc.assert(property, { numRuns: 50, examples: [[takeover]] });
   expect(checked).toBeGreaterThan(0);
 });
 

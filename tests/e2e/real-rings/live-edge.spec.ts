@@ -57,11 +57,15 @@ test('the first minute runs on six Durable Objects, and curl appears', async ({ 
   await expect(live.nodes).toHaveCount(0);
 });
 
-test('the package’s client keeps non-ASCII metadata from another origin', async ({ page }) => {
-  const { host } = await machine.edge('--nodes', '3');
+async function clientCode(): Promise<string> {
   const lib = { entry: inRoot('www/api/client.ts'), formats: ['es' as const] };
   const built = await build({ configFile: false, logLevel: 'warn', build: { lib, write: false } });
-  const code = (built as Rolldown.RolldownOutput[])[0]?.output[0].code ?? '';
+  return (built as Rolldown.RolldownOutput[])[0]?.output[0].code ?? '';
+}
+
+test('the package’s client keeps non-ASCII metadata from another origin', async ({ page }) => {
+  const { host } = await machine.edge('--nodes', '3');
+  const code = await clientCode();
   await page.goto(`http://${host.replace('127.0.0.1', 'localhost')}/manual/`);
   const metadata = { owner: 'Jürgen 🦆', shop: 'west' };
   const versions = await page.evaluate(
@@ -75,6 +79,26 @@ test('the package’s client keeps non-ASCII metadata from another origin', asyn
     { code, options: { nodes: [host], ring: 'edge', secret: SECRET }, metadata },
   );
   expect(versions).toMatchObject([{ value: ['milk', 'eggs'], metadata }]);
+});
+
+test('the package’s client works in a page without HTTPS', async ({ phone: page }) => {
+  const { host } = await machine.edge('--nodes', '3');
+  await page.goto(insecure(`http://${host}/manual/`));
+  const sent = page.waitForRequest((request) => request.method() === 'PUT');
+  const result = await page.evaluate(
+    async ({ code, options }) => {
+      const url = URL.createObjectURL(new Blob([code], { type: 'text/javascript' }));
+      const client = new (await import(url)).Client(options);
+      await client.put('cart', 'milk');
+      return { isSecureContext, values: (await client.get('cart')).values };
+    },
+    {
+      code: await clientCode(),
+      options: { nodes: [insecure(host)], ring: 'edge', secret: SECRET },
+    },
+  );
+  expect(result).toEqual({ isSecureContext: false, values: ['milk'] });
+  expect(await (await sent).headerValue('Authorization')).not.toContain(SECRET);
 });
 
 test('a forgotten page stops its shoppers and disconnects, and says so', async ({
