@@ -21,7 +21,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 26
+          node-version: ^26.15
           cache: npm
       - uses: actions/cache@v5
         with:

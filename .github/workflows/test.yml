@@ -27,7 +27,7 @@ jobs:
           path: path with spaces
       - uses: actions/setup-node@v6
         with:
-          node-version: 26
+          node-version: ^26.15
           cache: npm
           cache-dependency-path: path with spaces/package-lock.json
       - uses: actions/cache@v5

@@ -150,8 +150,7 @@ test('text that is not ASCII is the same text on each', async (t) => {
 });
 
 test('who asks before it sends a body is told whether to', async (t) => {
-  // On workerd the client goes on after a while: the runtime itself sends no 100.
-  for (const start of [HOSTS.Node, HOSTS.Deno]) {
+  for (const start of Object.values(HOSTS)) {
     const { url } = await start(t);
     const ask = (length, ...more) => {
       const expect = ['Expect: 100-continue', `Content-Length: ${length}`];

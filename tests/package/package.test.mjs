@@ -94,11 +94,11 @@ test('run accepts $schema, and exits 2 with advice above its memory limit', () =
 
 test('on an older Node, the command exits 2 and names the version that it needs', () => {
   const older =
-    'data:text/javascript,Object.defineProperty(process.versions,"node",{value:"24.1.0"})';
+    'data:text/javascript,Object.defineProperty(process.versions,"node",{value:"26.2.0"})';
   const args = ['--import', older, PROGRAM, '--help'];
   const { status, stderr } = run(process.execPath, args, place, { ok: false });
   assert.equal(status, 2);
-  assert.match(stderr, /Node 24\.1\.0 is not supported: use 26 or newer/);
+  assert.match(stderr, /Node 26\.2\.0 is not supported: use 26\.15 or newer/);
 });
 
 const LINUX_ONLY = { skip: process.platform !== 'linux' && 'only Linux enforces ulimit -v' };

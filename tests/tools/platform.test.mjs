@@ -37,9 +37,9 @@ test('a tool reports its exit status, and one that is killed has failed', async 
   assert.equal(await tool('node', ['-e', 'process.kill(process.pid, "SIGKILL")']), 1);
 });
 
-test('only Node 26 and newer are accepted', () => {
-  const good = ['26.0.0', '26.10.0', '100.0.0'];
-  const bad = ['8.17.0', '20.19.0', '24.11.0', '25.9.0'];
+test('only Node 26.15 and newer are accepted', () => {
+  const good = ['26.15.0', '26.100.0', '27.0.0', '100.0.0'];
+  const bad = ['8.17.0', '20.19.0', '24.11.0', '25.99.0', '26.2.0', '26.14.9'];
   assert.deepEqual([...good, ...bad].filter(isSupported), good);
 });
 

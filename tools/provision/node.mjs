@@ -6,14 +6,14 @@ import { readFileSync } from 'node:fs';
 const { engines } = JSON.parse(
   readFileSync(new URL('../../package.json', import.meta.url), 'utf8'),
 );
-const REQUIRED = Number(engines.node.replace('>=', ''));
+const REQUIRED = engines.node.replace('>=', '');
 
 /**
  * @param {string} version
  * @returns {boolean}
  */
 export function isSupported(version) {
-  return Number.parseInt(version, 10) >= REQUIRED;
+  return version.localeCompare(REQUIRED, 'en', { numeric: true }) >= 0;
 }
 
 export function demandNode() {
@@ -29,9 +29,10 @@ function installSteps() {
   if (process.platform === 'win32') {
     return '    winget install OpenJS.NodeJS.LTS\n\nThen open a new terminal.';
   }
+  const [major] = REQUIRED.split('.');
   // Without N_PREFIX, n writes to /usr/local, which needs root.
   return (
-    `    N_PREFIX="$HOME/.n" npx --yes n ${REQUIRED} && export PATH="$HOME/.n/bin:$PATH"\n\n` +
+    `    N_PREFIX="$HOME/.n" npx --yes n ${major} && export PATH="$HOME/.n/bin:$PATH"\n\n` +
     'To keep it, add the export to your shell’s profile.'
   );
 }

@@ -147,10 +147,13 @@ ${rows.join('\n')}
 COMMAND --help lists the options of a command, and --version prints the release.`;
 }
 
-/** npm installs the package on an older Node too, with only a warning. */
+/**
+ * npm installs the package on an older Node too, with only a warning. Early versions of Node 26
+ * silently drop all zstd frames after the first, so an import would lose keys.
+ */
 function demandNode(): void {
-  const required = Number(engines.node.replace('>=', ''));
-  if (Number.parseInt(process.versions.node, 10) >= required) return;
+  const required = engines.node.replace('>=', '');
+  if (process.versions.node.localeCompare(required, 'en', { numeric: true }) >= 0) return;
   throw new BadFlag(`Node ${process.versions.node} is not supported: use ${required} or newer`);
 }
 

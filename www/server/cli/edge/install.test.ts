@@ -1,4 +1,4 @@
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
@@ -69,19 +69,34 @@ test('the advice names the project if the command runs elsewhere', () => {
 });
 
 test('a workerd that is too old gets the advice, and an unsupported system does not', () => {
-  const check = (version: string, compatibilityDate: string) => () =>
+  const check = (version?: string) => () =>
     checkWorkerd(
       () => 'Advice',
-      () => ({ default: 'workerd', version, compatibilityDate }),
+      () => ({ default: process.execPath, version }),
     );
-  expect(check('1.20260331.1', '2026-03-31')).toThrow(
-    'edge needs workerd 1.20260401.1 or later, but found 1.20260331.1. Advice',
+  expect(check('1.20260702.9')).toThrow(
+    'edge needs workerd 1.20260703.1 or later, but found 1.20260702.9. Advice',
   );
-  expect(check('1.20260401.1', '2026-04-01')).not.toThrow();
+  expect(check()).toThrow('found an older one');
+  for (const version of ['1.20260703.1', '1.20270101.0']) expect(check(version)).not.toThrow();
   const unsupported = () => {
     throw new Error('\nUnsupported platform: freebsd\nMore');
   };
   expect(() => checkWorkerd(() => 'Advice', unsupported)).toThrow(
     /^workerd cannot run here \(Unsupported platform: freebsd\)\. Start Node processes/,
+  );
+});
+
+// A script with a missing interpreter fails as a program with a missing dynamic loader does.
+test.skipIf(process.platform === 'win32').each([
+  ['#!/missing/ld-linux.so.2', 'it needs glibc, which systems such as Alpine Linux lack'],
+  ['#!/bin/sh\necho "GLIBC_2.35 not found\nMore" >&2; exit 1', 'GLIBC_2.35 not found'],
+  ['#!/bin/sh\nkill -KILL $$', 'it ended with SIGKILL'],
+])('a workerd that cannot load gets its cause and an alternative (%#)', (workerd, cause) => {
+  const program = join(projectWith(FLAT, { workerd }), 'workerd');
+  chmodSync(program, 0o700);
+  const load = () => ({ default: program, version: '1.20260703.1' });
+  expect(() => checkWorkerd(() => 'Advice', load)).toThrow(
+    `workerd cannot run here (${cause}). Start Node processes instead`,
   );
 });

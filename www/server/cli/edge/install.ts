@@ -1,14 +1,14 @@
 /** Checks that a usable workerd is installed, and says how to install one. */
 
+import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { userShell } from '../shell.mjs';
 import { StartError } from './start-error.mjs';
 import { workerdPackage } from './workerd.mjs';
-import { COMPATIBILITY_DATE } from './workerd-config.mjs';
 
-/** workerd's versions are dates. */
-const OLDEST_VERSION = `1.${COMPATIBILITY_DATE.replaceAll('-', '')}.1`;
+/** An older workerd crashes on a data folder that this one, or a later one, has opened. */
+const OLDEST_VERSION = '1.20260703.1';
 /** pnpm can keep a package outside the project that uses it, and does so for a global one. */
 const PNPM_STORE = /[\\/]v\d+[\\/]links[\\/]/;
 /** A current pnpm isolates each global installation, so workerd must be installed along with it. */
@@ -18,7 +18,7 @@ const PNPM_STATE = 'node_modules/.modules.yaml';
 const ALLOW_BUILD = '--allow-build=workerd';
 const WORKERD = 'workerd@latest';
 
-/** Throws one line if workerd is missing, is too old, or has no program for this system. */
+/** Throws one line if workerd is missing, is too old, or cannot run on this system. */
 export function checkWorkerd(advice: () => string, load = workerdPackage): void {
   let installed: ReturnType<typeof workerdPackage>;
   try {
@@ -28,15 +28,34 @@ export function checkWorkerd(advice: () => string, load = workerdPackage): void 
     if (code === 'MODULE_NOT_FOUND') {
       throw new StartError(`edge needs the package workerd. ${advice()}`);
     }
-    const [cause] = message.trim().split('\n');
-    const instead = 'Start Node processes instead; see docs/reference/real-rings.md.';
-    throw new StartError(`workerd cannot run here (${cause}). ${instead}`);
+    throw cannotRun(message);
   }
-  if (installed.compatibilityDate >= COMPATIBILITY_DATE) return;
-  const found = installed.version ?? 'an older one';
-  throw new StartError(
-    `edge needs workerd ${OLDEST_VERSION} or later, but found ${found}. ${advice()}`,
+  const { default: program, version = '' } = installed;
+  if (version.localeCompare(OLDEST_VERSION, 'en', { numeric: true }) < 0) {
+    const found = version || 'an older one';
+    throw new StartError(
+      `edge needs workerd ${OLDEST_VERSION} or later, but found ${found}. ${advice()}`,
+    );
+  }
+  checkLoads(program);
+}
+
+/** The package installs on every Linux, but its program needs a recent glibc. */
+function checkLoads(program: string): void {
+  const { error, status, signal, stderr } = spawnSync(program, ['--version'], { encoding: 'utf8' });
+  if (status === 0) return;
+  // The kernel reports a missing dynamic loader as if the program itself were missing.
+  if ((error as NodeJS.ErrnoException | undefined)?.code === 'ENOENT' && existsSync(program))
+    throw cannotRun('it needs glibc, which systems such as Alpine Linux lack');
+  throw cannotRun(
+    error?.message || stderr.trim() || `it ended with ${signal ?? `status ${status}`}`,
   );
+}
+
+function cannotRun(message: string): StartError {
+  const [cause] = message.trim().split('\n');
+  const instead = 'Start Node processes instead; see docs/reference/real-rings.md.';
+  return new StartError(`workerd cannot run here (${cause}). ${instead}`);
 }
 
 /**

@@ -6,7 +6,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 
 /** Every workerd from this date on behaves as on this date. `wrangler.toml` has the same one. */
-export const COMPATIBILITY_DATE = '2026-04-01';
+const COMPATIBILITY_DATE = '2026-04-01';
 /** The file of the worker's bundle, beside the configuration. */
 export const SCRIPT = 'worker.mjs';
 /** The wasm modules that the worker imports. Each is `NAME_bg.wasm`, beside the configuration. */

@@ -16,8 +16,7 @@ import { configText, SCRIPT, WASM_MODULES } from './workerd-config.mjs';
 
 /**
  * Loads the npm package workerd. Throws if it is missing, or has no program for this system.
- * @returns {{ default: string, version: string, compatibilityDate: string }} The program's path,
- *   its version, and the latest compatibility date that it supports.
+ * @returns {{ default: string, version?: string }} The program's path and its version.
  */
 export const workerdPackage = () => createRequire(import.meta.url)('workerd');
 
