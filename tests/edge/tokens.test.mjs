@@ -10,7 +10,7 @@ import { inRoot } from '../../tools/lib/paths.mjs';
 import { ringOf } from './support/members.mjs';
 import { ring, tryRing } from './support/operator.mjs';
 import { folder } from './support/programs.mjs';
-import { freePort, SECRET } from './support/ring.mjs';
+import { freePort, Client as HttpClient, SECRET } from './support/ring.mjs';
 
 const lib = { entry: inRoot('www/api/client.ts'), formats: ['es'] };
 const [built] = await build({ configFile: false, logLevel: 'warn', build: { lib, write: false } });
@@ -103,9 +103,10 @@ test('Node processes', async (t) => {
 
 test('the objects of a workerd share a token, which its next start refuses', async (t) => {
   const options = { script: await bundleWorker(), folder: folder(t), port: await freePort() };
-  const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', NODES: 'A,B,C', GRACE_MS: '0' };
+  const bindings = { DYNAMO_SECRET: SECRET, RING: 'edge', NODES: 'A,B,C' };
   const first = await startWorkerd({ ...options, bindings });
   t.after(() => first.runtime.dispose());
+  await new HttpClient(`${first.url}/rings/edge`).found();
   const proxy = await proxyTo(t, () => options.port);
   const client = new Client({ nodes: [proxy.url], ring: 'edge', secret: SECRET });
   await client.put('k', 1);
