@@ -30,8 +30,8 @@ export interface NodeRequest {
   method: 'GET' | 'PUT' | 'DELETE';
   /** Appended to a node's URL. */
   path: string;
-  /** Without `Authorization`, which depends on the node. */
-  headers: [string, string][];
+  /** Each attempt sets `Authorization` for its own node. */
+  headers: Headers;
   body?: Uint8Array;
   signal?: AbortSignal;
   /** Whether a response is the result. By default, that of a request for a key. */
@@ -126,7 +126,7 @@ export class Failover {
   }
 
   async #attempt(node: Endpoint, request: NodeRequest): Promise<NodeResponse | Failure> {
-    const { method, path } = request;
+    const { method, path, headers } = request;
     const { credential } = node;
     // Some supported browsers have no `AbortSignal.any`.
     const controller = new AbortController();
@@ -140,7 +140,7 @@ export class Failover {
     try {
       for (let isRepeat = false; ; isRepeat = true) {
         const token = await credential.token(() => fetchNonce(node.nonceUrl, signal), signal);
-        const headers: HeadersInit = [...request.headers, ['Authorization', `Bearer ${token}`]];
+        headers.set('Authorization', `Bearer ${token}`);
         mayHaveEffect = true;
         const received = await exchange(node.url + path, { method, headers, body, signal });
         if (request.isResult?.(received) ?? isResult(method, received)) return received;
