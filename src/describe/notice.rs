@@ -29,7 +29,7 @@ pub struct Told {
 /// Who is meant, for people, and what else a sentence needs to know besides what happened.
 pub trait Names {
     fn name(&self, node: NodeId) -> String;
-    /// A node's first actor as `B`, later ones as `B~2`, `B~3`.
+    /// The simulator numbers a node's actors: `B`, `B~2`. A real node gives the epoch: `B~5f0c93e1`.
     fn actor_name(&self, actor: Actor) -> String;
     fn config(&self) -> &Config;
 }

@@ -26,6 +26,11 @@ pub fn clock(names: &dyn Names, clock: &Clock) -> Entries<u64> {
     Entries(clock.counters().map(|(actor, counter)| (names.actor_name(actor), counter)).collect())
 }
 
+/// Returns the name by which every real node knows an actor, such as `B~5f0c93e1`.
+pub(crate) fn full_actor_name(node: &str, epoch: u32) -> String {
+    format!("{node}~{epoch:08x}")
+}
+
 /// Returns where each partition ends, as a fraction of the circle, unless all are the same size.
 pub fn ends(ring: &Ring) -> Option<Vec<f64>> {
     let Ends::At(ends) = ring.ends() else { return None };

@@ -29,10 +29,8 @@ use std::rc::Rc;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Now};
 use crate::data::hash_space::LETTER_TOKENS;
-use crate::data::version::Actor;
 use crate::data::view::View;
 use crate::gossip_log::GossipLog;
-use crate::host::actors::ActorNumbers;
 use crate::host::changes;
 use crate::host::commit::{Commit, Leaving};
 use crate::host::founders::{Founder, founding_view};
@@ -46,7 +44,7 @@ use crate::protocol::message::{Admin, Control, Input, Message, Notice, Outbox, R
 use crate::wire::journal::{self, JournalEnd};
 use crate::wire::probe::Repairs;
 use crate::wire::refusal::Fullness;
-use crate::wire::{self, Body, Frame, RingId};
+use crate::wire::{self, Body, ContextTag, Frame, RingId};
 
 /// One node of a real ring.
 #[derive(Debug)]
@@ -72,7 +70,7 @@ pub struct Host {
     notices: VecDeque<(u64, Instant, Notice)>,
     next_notice: u64,
     counts: Counts,
-    actors: ActorNumbers,
+    context_tag: ContextTag,
     scans: Scans,
     removals: removal::Removals,
     removal_checks: removal_checks::RemovalChecks,
@@ -207,8 +205,6 @@ impl Host {
         let founded = founding_view(&start, founders)?.filter(|_| founds).map(Rc::new);
         let view = stored.view.clone().or(founded.clone()).unwrap_or_else(blank);
         let was_member = view.member(me).is_some();
-        let mut actors = ActorNumbers::default();
-        stored.writes().for_each(|write| actors.add(&write));
         let recovered = Recovered { stored: stored.clone(), ..Recovered::empty(view) };
         let config =
             Config { balance_zones: true, reap_after: None, ..Config::clone(&start.config) };
@@ -231,7 +227,7 @@ impl Host {
             notices: VecDeque::new(),
             next_notice: 0,
             counts: Counts::default(),
-            actors,
+            context_tag: ContextTag::of(&start.ring, &start.secret),
             scans: Scans::new(seed as u32),
             removals: removal::Removals::new(seed as u32),
             removal_checks: removal_checks::RemovalChecks::default(),
@@ -419,7 +415,6 @@ impl Host {
         out.drop_details();
         self.writes.clear();
         for write in out.writes.drain(..) {
-            self.actors.add(&write);
             self.has_stored_records |= matches!(write, Write::Record { .. } | Write::Hint { .. });
             self.keeping.apply(write, &mut self.writes);
         }
@@ -443,8 +438,8 @@ impl Host {
         self.commit.call(&self.writes, leaving);
     }
 
-    /// Which of its node's actors this is, from 1, in the order this host met them.
-    pub fn nth_actor(&self, actor: Actor) -> usize {
-        self.actors.get(actor)
+    /// Returns the tag that this ring's contexts carry.
+    pub(crate) fn context_tag(&self) -> ContextTag {
+        self.context_tag
     }
 }

@@ -13,7 +13,6 @@
 //!
 //! Deliberately absent: sockets, files, threads, a clock.
 
-mod actors;
 mod changes;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
 pub(crate) mod check;

@@ -8,7 +8,7 @@ use crate::api::observer::{
 };
 use crate::api::{self, Membership};
 use crate::base::blob::Key;
-use crate::base::time::Instant;
+use crate::base::time::{Instant, WallTime};
 use crate::data::hash_space::LETTER_TOKENS;
 use crate::data::version::{Actor, Causality, Clock, Content, Dot, Version, Versioning};
 use crate::describe::notice::Names;
@@ -146,11 +146,11 @@ impl PeerView<'_> {
     }
 
     fn observation(&self, entries: &[&Entry], keys: &[Key]) -> Observation {
-        let mut actors: Vec<(Actor, String, usize)> = Vec::new();
+        let mut actors: Vec<(WallTime, Actor)> = Vec::new();
         let mut add_actors = |versions: &[Seen]| {
-            for (actor, _) in versions.iter().flat_map(|seen| seen.version.clock.counters()) {
-                if actors.iter().all(|&(known, ..)| known != actor) {
-                    actors.push((actor, self.name(actor.node), self.host.nth_actor(actor)));
+            for entry in versions.iter().flat_map(|seen| seen.version.clock.entries()) {
+                if actors.iter().all(|&(_, known)| known != entry.actor) {
+                    actors.push((entry.stamp, entry.actor));
                 }
             }
         };
@@ -172,6 +172,11 @@ impl PeerView<'_> {
         });
         let (keys, config) = (keys.collect(), self.config());
         let is_sloppy = config.quorum == QuorumRule::Sloppy;
+        let ranked = |own @ &(_, actor): &(WallTime, Actor)| {
+            let older = actors.iter().filter(|other| other.1.node == actor.node && *other < own);
+            (actor, self.name(actor.node), older.count() + 1)
+        };
+        let actors = actors.iter().map(ranked).collect();
         Observation { versioning: config.versioning, is_sloppy, actors, events, keys }
     }
 }

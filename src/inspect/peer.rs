@@ -11,7 +11,7 @@ use crate::base::time::Instant;
 use crate::data::version::{Actor, Record, Version};
 use crate::data::view::Member;
 use crate::describe::notice::{Names, of_notice};
-use crate::describe::versions::{clock, ends, version};
+use crate::describe::versions::{clock, ends, full_actor_name, version};
 use crate::host::Host;
 use crate::inspect::views::{merged, quorum, suspicion};
 use crate::protocol::config::Config;
@@ -27,10 +27,7 @@ impl Names for PeerView<'_> {
     }
 
     fn actor_name(&self, actor: Actor) -> String {
-        match self.host.nth_actor(actor) {
-            1 => self.name(actor.node),
-            nth => format!("{}~{nth}", self.name(actor.node)),
-        }
+        full_actor_name(&self.name(actor.node), actor.epoch)
     }
 
     fn config(&self) -> &Config {
@@ -243,10 +240,11 @@ impl<'h> PeerView<'h> {
     pub fn reply<'r>(&self, reply: &'r ClientReply) -> api::Reply<'r> {
         let base = api::Reply { request: reply.request as f64, ..api::Reply::default() };
         let raw = |version| self.raw_version(version);
+        let text = |context| wire::context_to_text(context, Some(self.host.context_tag()));
         match &*reply.reply {
             Reply::Put { version, coordinator, context } => api::Reply {
                 outcome: ReplyKind::Put,
-                context: Some(wire::context_to_text(context)),
+                context: Some(text(context)),
                 coordinator: Some(self.name(*coordinator)),
                 versions: Some(vec![raw(version)]),
                 ..base
@@ -256,7 +254,7 @@ impl<'h> PeerView<'h> {
                 api::Reply {
                     outcome: ReplyKind::Got,
                     // A deleted key has a context; a key that never existed has none.
-                    context: (!context.clock.is_empty()).then(|| wire::context_to_text(context)),
+                    context: (!context.clock.is_empty()).then(|| text(context)),
                     versions: Some(versions.iter().map(raw).collect()),
                     tag: Some(entity_tag(versions)),
                     ..base

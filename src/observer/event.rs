@@ -311,7 +311,8 @@ impl Exchange {
 pub struct Observation {
     pub versioning: Versioning,
     pub is_sloppy: bool,
-    /// The actors of all its versions: each with its node's name, and its number among that node's.
+    /// The actors of all its versions: each with its node's name, and its rank by age, from 1,
+    /// among that node's actors in this list.
     pub actors: Vec<(Actor, String, usize)>,
     pub events: Vec<(Option<Exchange>, Event)>,
     /// The keys that the observer has named: each with its replicas, and this node's copies.

@@ -188,7 +188,7 @@ impl Peer {
 
     /// Puts `value`; answers the request's number. An empty `context` is a blind put; `w` 0 is the
     /// ring's W. `metadata` is an object of texts, as JSON, or empty. Throws on a context that is
-    /// none, or another key's. `timeout_ms` extends the ring's request timeout.
+    /// none, or another key's or ring's. `timeout_ms` extends the ring's request timeout.
     pub fn put(
         &mut self,
         key: &[u8],
@@ -371,7 +371,8 @@ impl Peer {
         let (context, reader) = match context {
             "" => (Clock::default(), None),
             text => {
-                let context = wire::context_from_text(text, &key).map_err(said)?;
+                let ring = Some(self.host.context_tag());
+                let context = wire::context_from_text(text, &key, ring).map_err(said)?;
                 (context.clock, context.reader)
             }
         };

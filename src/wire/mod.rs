@@ -30,7 +30,7 @@ pub mod scan;
 mod vectors;
 
 pub use body::{decode_write, encode_write};
-pub use context::{CONTEXT_TEXT_MAX, ContextError, context_from_text, context_to_text};
+pub use context::{CONTEXT_TEXT_MAX, ContextError, ContextTag, context_from_text, context_to_text};
 pub use error::{DecodeError, TooLong};
 pub use frame::{
     Body, FRAME_BYTES_MAX, Frame, HEADER_BYTES, Header, decode, decode_body, encode, seal, split,

@@ -112,7 +112,8 @@ async function answers(url) {
     const what = text.replaceAll(new URL(url).pathname, '/rings/edge');
     all.push(`${method} ${path.slice(0, 40)}: ${status} ${what} ${JSON.stringify(said)}`);
   }
-  return all;
+  // Epochs are random, and the boundary between siblings is a hash of their clocks too.
+  return all.map((line) => line.replace(/(?<=~|sibling-)[\da-f]{8,}/g, 'HEX'));
 }
 
 test('one list of requests has the same answers under Node, Deno and workerd', async (t) => {

@@ -13,13 +13,14 @@ const STEP = /```sh\n(.*?)```(?:\s*```text\n(.*?)```)?|Press Ctrl\+C in the term
 
 /**
  * Hides what the tutorial says may differ: counts that depend on the placement of partitions, and
- * the boundary between siblings. A count of zero stays, so missing keys or hints are noticed.
+ * epochs and the boundary between siblings. A count of zero stays, so missing keys or hints are noticed.
  */
 const comparable = (output) =>
   output
     .replace(/(?<=^\w +up +|stores )[1-9]\d*|[1-9]\d*(?= with a copy| under-)/gm, 'SOME')
     .replace(/[1-9]\d*(?= of \d+ keys.*hint)/g, 'SOME')
     .replace(/(?<=--sibling-)[\da-f]+/g, '…')
+    .replace(/(?<=~)[\da-f]{8}(?=":)/g, 'EPOCH')
     .replace(/ +/g, ' ')
     .replaceAll('\r', '')
     .trim();

@@ -34,9 +34,11 @@ test.each(HOSTS)('the details of a %s agree with its store', (hosts, place, tran
       const suspects = machine.status().members.flatMap((it) => (it.is_up ? [] : it.name));
       const counts = { keys: Object.keys(keys).length, deletedKeys: 0, hints: hints.length };
       expect(rest).toEqual({ place, is: 'running', suspects, ...counts });
+      // No node has restarted, so each has one actor, which the page calls by the node's name.
+      const shown = (versions) => JSON.parse(JSON.stringify(versions).replace(/~\w{8}/g, ''));
       expect(copies.map(({ hintFor, versions }) => [hintFor, versions])).toEqual([
-        ...(keys[CART] ? [[undefined, keys[CART]]] : []),
-        ...hints.map((hint) => [hint.for, hint.versions]),
+        ...(keys[CART] ? [[undefined, shown(keys[CART])]] : []),
+        ...hints.map((hint) => [hint.for, shown(hint.versions)]),
       ]);
       const others = running.flatMap(({ name }) => (name === member.name ? [] : name));
       expect(links).toEqual([{ transport, nodes: expect.arrayContaining(others) }]);

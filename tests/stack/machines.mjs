@@ -288,6 +288,7 @@ export function workerClass(world) {
     #calls = {
       start: (options) => this.#start(world.worker(options.name), options),
       hold: async (command) => this.#node.hold.run(command),
+      state: async () => this.#node.state(),
       stop: async () => this.#node?.host.stop(),
       erase: ({ names }) => world.machine(names[0]).disk.cut(0),
       list: async () => {

@@ -44,7 +44,7 @@ impl ReportObserver {
     pub(super) fn describe(&self, nodes: Vec<(NodeId, Option<Vec<&Held>>)>) -> KeyCopies {
         let held = nodes.iter().flat_map(|(node, all)| all.iter().flatten().map(|it| (*node, *it)));
         let dot = |Seen { id, version }: &Seen| {
-            let actor = self.actor_name(version.dot.actor);
+            let actor = self.actors.name(version.dot.actor);
             (id_text(*id), format!("{actor}:{}", version.dot.counter))
         };
         let copy = |(node, held): (NodeId, &Held)| NodeCopy {

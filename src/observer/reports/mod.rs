@@ -3,6 +3,7 @@
 //! Each node's events arrive in its own order, but the nodes report in any order, and under load
 //! they report only a sample of the requests. All times are the observer's.
 
+mod actors;
 mod copies;
 mod requests;
 
@@ -18,7 +19,8 @@ use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::map::Map;
 use crate::base::queue::push_bounded;
-use crate::data::version::{Actor, Versioning};
+use crate::data::version::Versioning;
+use actors::ActorNames;
 use requests::{Followed, Sent};
 
 /// Enough for the shop's carts, and for the keys that a page names.
@@ -28,7 +30,6 @@ const NAMED_ENTRIES_MAX: usize = 2_000;
 const SAMPLED_ENTRIES_MAX: usize = 128;
 const REQUESTS_MAX: usize = 1_024;
 const NODES_MAX: usize = 1_024;
-const ACTORS_MAX: usize = 8_192;
 
 /// When a node's report was asked for, when it arrived, and when each of its events happened.
 pub struct Times<'t> {
@@ -57,7 +58,7 @@ pub struct ReportObserver {
     sent: VecDeque<Sent>,
     /// The exchanges of the latest repairs of named keys, by their events.
     repairs: VecDeque<(u64, String)>,
-    actors: Map<Actor, String>,
+    pub(crate) actors: ActorNames,
     versioning: Option<Versioning>,
     is_sloppy: bool,
     /// The number of the latest event.
@@ -76,7 +77,7 @@ impl ReportObserver {
         let Observation { versioning, is_sloppy, actors, events, keys } = observation;
         self.versioning = Some(versioning);
         self.is_sloppy = is_sloppy;
-        self.name_actors(actors);
+        self.actors.on_report(actors);
         let before = self.reporters.remove(&node).map(|it| it.keys).unwrap_or_default();
         let written_ms = |key: &Key| before.iter().find(|it| it.0 == *key).map(|it| it.1);
         let named = keys.iter().map(|(key, ..)| (key.clone(), written_ms(key).unwrap_or(f64::MIN)));
@@ -176,34 +177,12 @@ impl ReportObserver {
         self.followed.iter_mut().rfind(|followed| followed.ids.contains(&running))
     }
 
-    /// Nodes number a node's actors in the order in which they have met them, so two may disagree.
-    fn name_actors(&mut self, actors: Vec<(Actor, String, usize)>) {
-        if self.actors.len() >= ACTORS_MAX {
-            self.actors.clear();
-        }
-        for (actor, node, nth) in actors {
-            if self.actors.contains_key(&actor) {
-                continue;
-            }
-            let mut names = (nth..).map(|nth| match nth {
-                1 => node.clone(),
-                _ => format!("{node}~{nth}"),
-            });
-            let name = names.find(|name| self.actors.values().all(|other| other != name));
-            self.actors.insert(actor, name.unwrap_or_default());
-        }
-    }
-
-    fn actor_name(&self, actor: Actor) -> String {
-        self.actors.get(&actor).cloned().unwrap_or_else(|| format!("{:08x}", actor.node.0))
-    }
-
     /// Describes a record's versions. A tombstone beside a value is no sibling (D11).
     fn shown(&self, all: &[Seen]) -> Vec<api::Version> {
         let is_deleted = all.iter().all(|one| one.version.content.is_tombstone);
         let shown = all.iter().filter(|one| is_deleted || !one.version.content.is_tombstone);
         let describe = |Seen { id, version }: &Seen| {
-            let name = |(actor, counter)| (self.actor_name(actor), counter);
+            let name = |(actor, counter)| (self.actors.name(actor), counter);
             api::Version {
                 id: id_text(*id),
                 value: (!is_deleted).then(|| version.content.value[..].into()),

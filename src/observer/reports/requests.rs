@@ -166,7 +166,7 @@ impl ReportObserver {
     pub fn trace(&mut self, key: &Key) -> Option<KeyTrace> {
         let index = self.keys.iter().position(|observer| observer.key == *key)?;
         let mut observer = self.keys.remove(index)?;
-        observer.versions.describe(&|actor| self.actor_name(actor));
+        observer.versions.describe(&|actor| self.actors.name(actor));
         let mut trace = observer.trace();
         self.keys.insert(index, observer);
         let followed = self.followed.iter().filter(|followed| followed.key == *key);

@@ -155,8 +155,8 @@ impl World {
         if !IS_BUILT || self.paranoid.is_none() {
             return context.clone();
         }
-        let text = wire::context_to_text(context);
-        match wire::context_from_text(&text, &context.key) {
+        let text = wire::context_to_text(context, None);
+        match wire::context_from_text(&text, &context.key, None) {
             Ok(back) if back == *context => back,
             other => panic!("a text changes {}: now {}", shown(context), shown(&other)),
         }

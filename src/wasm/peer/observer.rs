@@ -74,7 +74,7 @@ impl Peer {
     /// Describes a write that has just succeeded, given its number, its key and its new context.
     #[wasm_bindgen(unchecked_return_type = "Receipt")]
     pub fn receipt(&self, request: f64, key: &[u8], context: &str) -> Result<JsValue, JsError> {
-        let context = wire::context_from_text(context, &Key::new(key)).map_err(said)?;
+        let context = wire::context_from_text(context, &Key::new(key), None).map_err(said)?;
         to_js(&PeerView::new(&self.host).receipt(request as u64, &context.clock))
     }
 }

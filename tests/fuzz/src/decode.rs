@@ -3,8 +3,8 @@
 
 use dynamo_playground::base::blob::Key;
 use dynamo_playground::wire::{
-    HEADER_BYTES, Hello, context_from_text, context_to_text, decode, decode_body, decode_write,
-    encode, encode_write, seal,
+    ContextTag, HEADER_BYTES, Hello, Secret, context_from_text, context_to_text, decode,
+    decode_body, decode_write, encode, encode_write, seal,
 };
 use libfuzzer_sys::fuzz_target;
 
@@ -36,9 +36,10 @@ fuzz_target!(|bytes: &[u8]| {
         assert_eq!(hello.encode(), bytes);
     }
     let key = Key::new(b"k");
+    let ring = Some(ContextTag::of("tea", &Secret::new([1; 16])));
     if let Some(context) = std::str::from_utf8(bytes).ok().filter(|text| !text.is_empty())
-        && let Ok(read) = context_from_text(context, &key)
+        && let Ok(read) = context_from_text(context, &key, ring)
     {
-        assert_eq!(context_to_text(&read), context);
+        assert!([ring, None].iter().any(|&tag| context_to_text(&read, tag) == context));
     }
 });

@@ -143,7 +143,7 @@ fn delete_after_restarts(restarts: usize, is_restored: bool) -> (usize, usize) {
         ring.run(30);
         let clock = ring.context(via, "cart");
         let context = Context { key: Key::new(b"cart"), clock: clock.clone(), reader: None };
-        longest = longest.max(wire::context_to_text(&context).len());
+        longest = longest.max(wire::context_to_text(&context, None).len());
         ring.store(via, "cart", &format!("v{round}"), clock);
     }
     let context = ring.context(via, "cart");

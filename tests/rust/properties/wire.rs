@@ -6,14 +6,21 @@ use dynamo_playground::base::blob::Key;
 use dynamo_playground::base::id::NodeId;
 use dynamo_playground::protocol::message::Message;
 use dynamo_playground::wire::{
-    Body, ContextError, DecodeError, Frame, HEADER_BYTES, Hello, RingId, context_from_text,
-    context_to_text, decode, decode_body, decode_write, encode, encode_write, seal, split,
+    Body, ContextError, ContextTag, DecodeError, Frame, HEADER_BYTES, Hello, RingId, Secret,
+    context_from_text, context_to_text, decode, decode_body, decode_write, encode, encode_write,
+    seal, split,
 };
 use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 
 use crate::draw::{context, damage, damaged, hello, key, message, node, write};
+
+/// The tag of a real ring, or none as in the simulator.
+fn context_tag() -> impl Strategy<Value = Option<ContextTag>> {
+    let tag = any::<[u8; 16]>().prop_map(|secret| ContextTag::of("tea", &Secret::new(secret)));
+    proptest::option::of(tag)
+}
 
 fn frame() -> impl Strategy<Value = Frame> {
     (any::<[u8; 16]>(), node(), node(), message()).prop_map(|(ring, from, to, message)| Frame {
@@ -104,11 +111,13 @@ proptest! {
     }
 
     #[test]
-    fn a_context_comes_back_for_its_own_key_alone(context in context(), other in key()) {
-        let text = context_to_text(&context);
-        prop_assert_eq!(context_from_text(&text, &context.key), Ok(context.clone()));
+    fn a_context_comes_back_for_its_own_key_alone(
+        context in context(), ring in context_tag(), other in key(),
+    ) {
+        let text = context_to_text(&context, ring);
+        prop_assert_eq!(context_from_text(&text, &context.key, ring), Ok(context.clone()));
         if other != context.key {
-            prop_assert_eq!(context_from_text(&text, &other), Err(ContextError::OtherKey));
+            prop_assert_eq!(context_from_text(&text, &other, ring), Err(ContextError::OtherKey));
         }
     }
 
@@ -163,12 +172,13 @@ proptest! {
 
     #[test]
     fn a_damaged_text_is_no_context_or_another_one_written_the_one_way(
-        context in context(), damage in damage(), text in ".{0,40}",
+        context in context(), ring in context_tag(), damage in damage(), text in ".{0,40}",
     ) {
-        let damaged = damaged(context_to_text(&context).into_bytes(), &damage);
+        let damaged = damaged(context_to_text(&context, ring).into_bytes(), &damage);
+        let own = ring.or(Some(ContextTag::of("tea", &Secret::new([1; 16]))));
         for text in [String::from_utf8_lossy(&damaged).into_owned(), text] {
-            if let Ok(read) = context_from_text(&text, &context.key) {
-                prop_assert_eq!(context_to_text(&read), text);
+            if let Ok(read) = context_from_text(&text, &context.key, own) {
+                prop_assert!([own, None].iter().any(|&tag| context_to_text(&read, tag) == text));
             }
         }
     }

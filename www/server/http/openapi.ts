@@ -33,7 +33,11 @@ const SCHEMAS = {
         value_base64: text('The value'),
         metadata: { type: 'object', additionalProperties: { type: 'string' } },
         deleted: { type: 'boolean', description: 'This sibling is a tombstone' },
-        clock: { type: 'object', additionalProperties: { type: 'integer' } },
+        clock: {
+          type: 'object',
+          additionalProperties: { type: 'integer' },
+          description: 'The highest counter of each actor, named by node and epoch: A~5f0c93e1',
+        },
       },
     },
   },

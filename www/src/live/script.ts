@@ -6,16 +6,21 @@ import type { LiveRing } from './ring';
 
 /** A node of this tab is described in full. Of another, only the keys in the picture are known. */
 export async function stateOf(ring: LiveRing): Promise<WorldState> {
-  const { local, members, client } = ring;
+  const { local, members, client, reports } = ring;
   const nodes = Object.fromEntries(members.map((member) => [member.name, reported(ring, member)]));
   const describe = async (name: string) => {
     const own = await local?.supervisor(name)?.state();
-    if (!own) return;
+    if (!own || !reports) return;
     const hints = own.hints.map(({ key, ...hint }) => ({
       ...hint,
       key: typeof key === 'string' ? key : key.base64,
+      versions: reports.actors.inVersions(hint.versions),
     }));
-    nodes[name] = { ...own, hints, state: 'up' };
+    const keys = Object.entries(own.keys).map(([key, versions]) => [
+      key,
+      reports.actors.inVersions(versions),
+    ]);
+    nodes[name] = { ...own, keys: Object.fromEntries(keys), hints, state: 'up' };
   };
   await Promise.all((local?.names ?? []).map(describe));
   const ops = client.requests.map(({ id, outcome, key, versions }) => [

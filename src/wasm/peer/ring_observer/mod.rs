@@ -1,5 +1,6 @@
 //! The observer of a live ring's page.
 
+mod actors;
 mod faults;
 mod gossip;
 mod keys;

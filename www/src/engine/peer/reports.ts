@@ -5,10 +5,17 @@ import type { KeyPage } from '../../../shared/generated/api';
 import type { Timers } from '../../../shared/host/clock';
 import type { Target } from '../../../shared/links/dialler';
 import { addressesBeside, Observer } from '../../../shared/observer/observer';
-import type { ClientRequest, Commands, Report, Runtime } from '../../../shared/observer/protocol';
+import type {
+  ClientRequest,
+  ClientResponse,
+  Commands,
+  Report,
+  Runtime,
+} from '../../../shared/observer/protocol';
 import { RingFaults } from '../../../shared/observer/ring-faults';
 import { isOnLoopback, type RingLink } from '../link';
 import type { KeyReport, ReportedView, Step } from '../types';
+import { ActorNames } from './actor-names';
 import { Channels } from './channels';
 import { dial } from './socket';
 
@@ -69,6 +76,8 @@ const NAMED_KEYS_MAX = 8;
 export class Reports {
   /** Answers what has happened on the ring. */
   readonly observer = new RingObserver();
+  /** Every vector clock from a node must pass through this, or the observer, before it is shown. */
+  readonly actors: ActorNames;
   readonly nodes = new Map<number, Observed>();
   /** The names of the members and former members, by id. A ring limits their number. */
   readonly names = new Map<number, string>();
@@ -106,6 +115,7 @@ export class Reports {
   constructor(link: RingLink, options: ReportsOptions) {
     this.#link = link;
     this.#options = options;
+    this.actors = new ActorNames(this.observer, link);
     this.#connection = new Observer({
       secret: link.secret,
       Peer,
@@ -185,8 +195,12 @@ export class Reports {
     if (type !== 'report' && type !== 'probe') this.#wake();
     const gateway = this.#gateway(node);
     const result = this.#connection.call(node, type, args, { gateway, timeoutMs, clock });
-    if (type === 'request') this.#follow(node, args as ClientRequest, result);
-    return result;
+    if (type !== 'request') return result;
+    this.#follow(node, args as ClientRequest, result);
+    return (result as Promise<ClientResponse>).then((response) => ({
+      ...response,
+      versions: this.actors.inVersions(response.versions),
+    }));
   }
 
   #follow(node: number, { tag, op, key }: ClientRequest, response: Promise<unknown>): void {
@@ -359,20 +373,23 @@ export class Reports {
     if (killed?.isDiskLost) this.#forgetDisk(observed);
     if (killed) this.observer.onStopped(observed.id, killed.isDiskLost, now);
     if (!node) return;
-    observed.key = node.named[0] ?? null;
-    observed.named = node.named;
-    observed.page = report.page;
     if (node.view) Object.assign(observed, { view: node.view, isViewLost: false });
     for (const { id = 0, name } of node.view?.ring.nodes ?? []) this.names.set(id, name);
     if (node.view) this.#chooseView();
-    const steps = this.observer.onObservation(
-      observed.id,
-      node.observation,
-      Float64Array.from(node.events_ms, (ms) => now - (node.now_ms - ms)),
-      askedAt,
-      now,
-      this.#options.wantsExchanges?.() ?? true,
+    // Only the observation says which of a node's new actors is the oldest, so it comes first.
+    const steps = this.actors.update(() =>
+      this.observer.onObservation(
+        observed.id,
+        node.observation,
+        Float64Array.from(node.events_ms, (ms) => now - (node.now_ms - ms)),
+        askedAt,
+        now,
+        this.#options.wantsExchanges?.() ?? true,
+      ),
     );
+    observed.named = this.actors.inKeys(node.named);
+    observed.key = observed.named[0] ?? null;
+    observed.page = report.page && { ...report.page, keys: this.actors.inKeys(report.page.keys) };
     if (steps.length > 0) this.#options.onSteps(steps);
   }
 }

@@ -2,6 +2,7 @@
 
 import type { RingSettings } from '../../../shared/generated/api';
 import { newSecret, type RingLink, readLink, writeLink } from '../../engine/link';
+import { forgetActors } from '../../engine/peer/actor-store';
 import type { LocalNodes } from '../../engine/peer/local-nodes';
 import { letters } from '../../engine/peer/names';
 import { RingStore } from '../../engine/peer/ring-store';
@@ -97,6 +98,7 @@ export class OwnRing {
     for (const zone of zones.read().values()) windows.set(zone, null);
     await new RingStore(link, true).remove();
     zones.clear();
+    forgetActors(link.ring);
     const ring = this.get();
     this.#write({ ...ring, obsolete: ring.obsolete.filter((one) => one.ring !== link.ring) });
   }

@@ -154,5 +154,5 @@ pub(super) fn clock_of(key: &str, context: &str) -> Result<Clock, JsError> {
     if context.is_empty() {
         return Ok(Clock::default());
     }
-    Ok(wire::context_from_text(context, &Key::new(key.as_bytes())).map_err(said)?.clock)
+    Ok(wire::context_from_text(context, &Key::new(key.as_bytes()), None).map_err(said)?.clock)
 }
