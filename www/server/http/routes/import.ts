@@ -3,6 +3,7 @@
 import { SIBLINGS_MAX } from '../../../shared/generated/limits.ts';
 import type { Reply } from '../../../shared/peer.ts';
 import { bodyText, json, Refusal, readBody } from '../answer.ts';
+import { parseLine } from '../json-line.ts';
 import { asJson, failed, NODE_ERRORS, object, RING } from '../openapi.ts';
 import {
   BATCH,
@@ -111,7 +112,7 @@ function parse(text: string): KeyRecord[] {
       throw new Refusal(413, `send at most ${BATCH.recordsMax} records at a time`);
     }
     try {
-      records.push(decodeRecord(JSON.parse(line)));
+      records.push(decodeRecord(parseLine(line)));
     } catch (error) {
       throw new Refusal(400, `line ${index + 1}: ${(error as Error).message}`);
     }
