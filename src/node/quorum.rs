@@ -159,13 +159,19 @@ impl Node {
         reason: FailureReason,
         out: &mut Outbox,
     ) {
+        let origin = self.requests.get_mut(sequence).map(|running| running.origin);
+        let is_extended = origin.is_some_and(|origin| self.extended_deadline(origin).is_some());
         let Some(Running { kind: Kind::Put(op), .. }) = self.requests.get_mut(sequence) else {
             return;
         };
-        let Some(replica) = op.tally.on_refusal(from) else { return };
-        // A fallback node would have room for this one version, but could never hand it off.
-        if reason != FailureReason::TooManySiblings {
-            self.replace(now, sequence, replica, out);
+        if let Some(replica) = op.tally.on_refusal(from) {
+            // A fallback node would have room for this one version, but could never hand it off.
+            if reason != FailureReason::TooManySiblings {
+                self.replace(now, sequence, replica, out);
+            }
+        } else if !is_extended || !op.tally.on_late_refusal(from) {
+            // A silent replica has been replaced already. Its refusal only spares a long wait.
+            return;
         }
         let Some(running) = self.requests.get_mut(sequence) else { return };
         let Kind::Put(op) = &running.kind else { return };
@@ -331,6 +337,9 @@ impl Node {
                 let cause = Cause::own(Mechanism::Write, self.request_id(sequence));
                 if self.store_as(&key, &record, own.stands_in_for, &cause, out) {
                     self.count_stored(now, sequence, self.id, out);
+                } else if self.extended_deadline(origin).is_some() {
+                    let reason = self.want_of_room(&key, &record);
+                    self.on_store_refused(now, sequence, self.id, reason, out);
                 }
             }
             Kind::Get(op) => {

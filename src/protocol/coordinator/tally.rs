@@ -171,6 +171,11 @@ impl Tally {
         self.turn(node, Standing::Refused, |was| was == Standing::Waiting)
     }
 
+    /// Stops waiting for a silent replica that has refused after all. Returns whether it was silent.
+    pub(crate) fn on_late_refusal(&mut self, node: NodeId) -> bool {
+        self.turn(node, Standing::Refused, |was| was == Standing::Silent).is_some()
+    }
+
     /// The replica that was waited for in vain, and needs another in its place.
     pub fn on_deadline(&mut self, node: NodeId) -> Option<Replica> {
         self.turn(node, Standing::Silent, |was| was == Standing::Waiting)
