@@ -58,7 +58,11 @@ api! {
         pub error: Option<String>,
         /// Whether the error is that no replica of some partition responded.
         pub lacks_replica: bool,
+        /// Whether the error is that the nodes have different views of the membership.
+        pub is_rebalancing: bool,
         pub records: Vec<ScanRecord<'a>>,
+        /// The keys that have only tombstones.
+        pub tombstones: Vec<Bytes<'a>>,
         /// The key after which the next page begins.
         pub next: Option<Bytes<'a>>,
         /// The share of the ring up to the end of this page, from 0 to 1.

@@ -3,6 +3,9 @@
 //! The host that is asked collects one page from every member and merges them. The merged page ends
 //! where the first member's page ends, so no member has an unseen record within it. Members keep no
 //! state between pages.
+//!
+//! Former members that are connected are asked too. One that has returned may hold the only copy of
+//! a version, until the replicas accept it.
 
 use std::collections::BTreeMap;
 
@@ -31,15 +34,21 @@ const TIMEOUT: Span = Span::from_ms(5_000);
 pub struct ScanQuery {
     /// The `next` of the previous page.
     pub after: Option<Key>,
+    /// The most keys with a value. Deleted keys count only toward [`PAGE_KEYS_MAX`].
     pub limit: u32,
     /// Go on without members that are down, provided that every partition has a replica left.
     pub allow_down: bool,
+    /// The nodes to which the host has a link. Former members among them are asked too.
+    pub connected: Vec<NodeId>,
 }
 
-/// Consecutive keys of the ring that are not deleted, each with all its values.
+/// Consecutive keys of the ring.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Page {
+    /// The keys that are not deleted, each with all its values.
     pub records: Vec<(Key, Record)>,
+    /// The keys that have only tombstones.
+    pub tombstones: Vec<Key>,
     /// Where the next page begins; `None` after the last page.
     pub next: Option<Key>,
     /// The members that were skipped under [`ScanQuery::allow_down`].
@@ -49,7 +58,7 @@ pub struct Page {
 /// Why a complete page could not be listed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum ScanError {
-    /// These members did not respond, and may hold writes that no other member has.
+    /// These nodes did not respond, and may hold writes that no other node has.
     Down(Vec<NodeId>),
     /// These members did not respond, and some partition has no other complete replica.
     NoReplica(Vec<NodeId>),
@@ -141,17 +150,40 @@ impl Scans {
     }
 }
 
+impl ScanQuery {
+    /// Returns the nodes to ask: the members that are not suspected, and the connected former ones.
+    pub(super) fn recipients(&self, node: NodeView<'_>) -> Vec<NodeId> {
+        let members = node.membership().roster().nodes().iter().copied();
+        let up = members.filter(|&member| !node.is_suspected(member));
+        up.chain(self.connected.iter().copied().filter(|&other| is_former(node, other))).collect()
+    }
+}
+
+/// Returns whether a node has been removed from the ring, and is a replica of no partition.
+fn is_former(node: NodeView<'_>, other: NodeId) -> bool {
+    let view = node.membership();
+    view.member(other).is_some() && view.roster().index_of(other).is_none()
+}
+
 impl Scan {
-    /// Returns the members that did not respond, if the page is acceptable without them.
+    /// Returns the nodes that did not respond, if the page is acceptable without them.
     fn check_coverage(&self, node: NodeView<'_>) -> Result<Vec<NodeId>, ScanError> {
         let (view, ring) = (node.membership(), node.ring());
         let members = view.roster().nodes().iter().copied();
-        let down: Vec<NodeId> = members.filter(|node| !self.pages.contains_key(node)).collect();
+        let mut down: Vec<NodeId> = members.filter(|node| !self.pages.contains_key(node)).collect();
         let is_complete = |node| self.pages.get(node).is_some_and(|page| !page.is_refilling);
         let is_covered = |partition| ring.homes(partition).iter().any(is_complete);
         if !down.is_empty() && !ring.partitions().all(is_covered) {
-            Err(ScanError::NoReplica(down))
-        } else if self.pages.values().any(|page| page.view != view.digest()) {
+            return Err(ScanError::NoReplica(down));
+        }
+        let is_silent_former =
+            |other: &&NodeId| self.query.connected.contains(other) && is_former(node, **other);
+        down.extend(self.waiting.iter().filter(is_silent_former));
+        // A former member without records adds nothing, and may have lost its view with its disk.
+        let disagrees = |(&from, page): (&NodeId, &LocalPage)| {
+            page.view != view.digest() && !(page.records.is_empty() && is_former(node, from))
+        };
+        if self.pages.iter().any(disagrees) {
             Err(ScanError::Rebalancing)
         } else if down.is_empty() || self.query.allow_down {
             Ok(down)
@@ -163,28 +195,37 @@ impl Scan {
     fn merge(&self, skipped: Vec<NodeId>) -> Page {
         let unfinished = self.pages.values().filter(|page| page.has_more);
         let end = unfinished.filter_map(|page| page.records.last()).map(|(key, _)| key).min();
-        let mut window = Window::new(self.query.limit);
-        for page in self.pages.values() {
-            let records = page.records.iter().map(|(key, record)| (key, record));
-            window.extend(records.take_while(|(key, _)| end.is_none_or(|end| *key <= end)));
-        }
+        let window = Window::of_values(self.query.limit, |window| {
+            for page in self.pages.values() {
+                let records = page.records.iter().map(|(key, record)| (key, record));
+                window.extend(records.take_while(|(key, _)| end.is_none_or(|end| *key <= end)));
+            }
+        });
         let last = window.records.keys().next_back().cloned();
         let next = last.filter(|_| window.has_more || end.is_some());
-        let records = window.records.into_iter().filter(|(_, record)| !record.is_deleted());
-        let values = |(key, all): (Key, Record)| (key, all.without_tombstones().unwrap_or(all));
-        Page { records: records.map(values).collect(), next, skipped }
+        let mut page = Page { records: Vec::new(), tombstones: Vec::new(), next, skipped };
+        for (key, record) in window.records {
+            if record.is_deleted() {
+                page.tombstones.push(key);
+            } else {
+                page.records.push((key, record.without_tombstones().unwrap_or(record)));
+            }
+        }
+        page
     }
 }
 
 /// Returns the node's first records after a key. One that exceeds the limits has a page to itself.
 pub(super) fn local_page(node: NodeView<'_>, after: Option<&Key>, limit: u32) -> LocalPage {
-    let (store, mut window) = (node.store(), Window::new(limit));
-    for records in store.partitions().filter_map(|partition| store.partition(partition)) {
-        window.extend(records.after(after));
-    }
-    for (_, hints) in node.hints().targets() {
-        window.extend(hints.after(after));
-    }
+    let store = node.store();
+    let window = Window::of_values(limit, |window| {
+        for records in store.partitions().filter_map(|partition| store.partition(partition)) {
+            window.extend(records.after(after));
+        }
+        for (_, hints) in node.hints().targets() {
+            window.extend(hints.after(after));
+        }
+    });
     let (mut records, mut bytes, mut has_more) = (Vec::new(), 0, window.has_more);
     for (key, record) in window.records {
         bytes += key.bytes().len() + record.bytes();
@@ -226,6 +267,25 @@ impl Window {
     fn new(limit: u32) -> Window {
         let limit = limit.clamp(1, PAGE_KEYS_MAX) as usize;
         Window { records: BTreeMap::new(), limit, has_more: false }
+    }
+
+    /// Returns the keys that `fill` adds, up to the `limit`-th that has a value, and at most
+    /// [`PAGE_KEYS_MAX`]. If deleted keys counted, a small limit would take a scan for each of them.
+    fn of_values(limit: u32, fill: impl Fn(&mut Window)) -> Window {
+        let mut narrow = Window::new(limit);
+        fill(&mut narrow);
+        let can_widen = narrow.has_more && limit < PAGE_KEYS_MAX;
+        if !can_widen || !narrow.records.values().any(|record| record.is_deleted()) {
+            return narrow;
+        }
+        let mut wide = Window::new(PAGE_KEYS_MAX);
+        fill(&mut wide);
+        let mut values = wide.records.iter().filter(|(_, record)| !record.is_deleted());
+        if let Some(excess) = values.nth(narrow.limit).map(|(key, _)| key.clone()) {
+            wide.records.retain(|key, _| *key < excess);
+            wide.has_more = true;
+        }
+        wide
     }
 
     fn extend<'r>(&mut self, sorted: impl Iterator<Item = (&'r Key, &'r Record)>) {

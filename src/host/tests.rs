@@ -2,10 +2,12 @@
 
 mod clean_stop;
 mod founding;
+mod full_disks;
 mod introductions;
 mod observer;
 mod removal;
 mod requests;
+mod scan;
 mod scrub;
 mod zones;
 

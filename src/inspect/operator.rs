@@ -157,9 +157,13 @@ impl PeerView<'_> {
         let page = match result {
             Ok(page) => page,
             Err(error) => {
-                let lacks_replica = matches!(error, ScanError::NoReplica(_));
-                let error = Some(self.scan_error(error));
-                return api::ScanPage { id, error, lacks_replica, ..api::ScanPage::default() };
+                return api::ScanPage {
+                    id,
+                    error: Some(self.scan_error(error)),
+                    lacks_replica: matches!(error, ScanError::NoReplica(_)),
+                    is_rebalancing: *error == ScanError::Rebalancing,
+                    ..api::ScanPage::default()
+                };
             }
         };
         let records = page.records.iter().map(|(key, record)| api::ScanRecord {
@@ -171,7 +175,9 @@ impl PeerView<'_> {
             id,
             error: None,
             lacks_replica: false,
+            is_rebalancing: false,
             records: records.collect(),
+            tombstones: page.tombstones.iter().map(|key| Bytes(key.bytes())).collect(),
             next: next.map(|key| Bytes(key.bytes())),
             progress: next.map_or(1.0, |key| key.position().0 as f64 / u128::MAX as f64),
             skipped: self.names(&page.skipped),

@@ -3,7 +3,14 @@
 import assert from 'node:assert/strict';
 import { randomBytes } from 'node:crypto';
 import { once } from 'node:events';
-import { readdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  readdirSync,
+  readFileSync,
+  renameSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer, request } from 'node:http';
 import { dirname } from 'node:path';
 import { test } from 'node:test';
@@ -90,6 +97,7 @@ test('invalid input is refused with its line, and nothing is written', async (t)
     [SAMPLE.replace('"value":"one"', '"valu":"one"'), /line 3: a version has no field "valu"/],
     [SAMPLE.replace('/wA=', '?'), /line 7: "key_base64" is not valid base64/],
     [SAMPLE.replace('kept', 'x'.repeat(2 << 20)), /line 5: a value has 2097152 bytes/],
+    ['['.repeat(100 << 20), /line 1: the JSON is nested more than 16 levels/],
     ['x'.repeat(129 << 20), /line 1: the line is longer/],
   ]) {
     writeFileSync(file, text);
@@ -99,6 +107,8 @@ test('invalid input is refused with its line, and nothing is written', async (t)
   }
   const body = `${SAMPLE.split('\n')[1]}\n{"key":""}`;
   assert.match((await client.ask('POST', '/import', { body })).text, /line 2: the key has 0 bytes/);
+  const nested = await client.ask('POST', '/import', { body: '['.repeat(4 << 20) });
+  assert.match(nested.text, /line 1: the JSON is nested/);
   for (const query of ['after=zz', 'limit=1001', 'keys_only=1', 'prefix=a']) {
     assert.equal((await client.ask('GET', `/export?${query}`)).status, 400, query);
   }
@@ -134,20 +144,23 @@ test('an import stores all but what a key cannot take, names that, and fails', a
   assert.equal((await client.ask('POST', '/import', { body: full[0] })).status, 409);
 });
 
-test('an export without keys replaces only a file without keys', async (t) => {
+test('an export replaces a backup after deletes, but not after a loss of keys', async (t) => {
   const [client, file] = [await emptyNode(t), `${folder(t)}/backup.jsonl`];
-  for (const backup of [SAMPLE, gzipSync(SAMPLE), `damaged${SAMPLE}`]) {
-    writeFileSync(file, backup);
-    const { code, stderr } = await tryRing(client, ['export', file]);
-    assert.match(stderr, /the ring has no keys, so .* was not replaced/);
-    assert.equal(code, 1);
-    assert.deepEqual(readFileSync(file), Buffer.from(backup));
-    assert.deepEqual(readdirSync(dirname(file)), ['backup.jsonl']);
-  }
-  writeFileSync(file, '');
-  await ring(client, ['export', file]);
+  writeFileSync(file, SAMPLE);
+  await client.put('visitor', 'v');
+  const { code, stderr } = await tryRing(client, ['export', file]);
+  assert.match(stderr, /was kept.* 6 keys in it, such as .*\n {2}mv .*jsonl\.new.*jsonl/s);
+  assert.equal(code, 1);
+  assert.equal(readFileSync(file, 'utf8'), SAMPLE);
+  assert.deepEqual(readdirSync(dirname(file)).sort(), ['backup.jsonl', 'backup.jsonl.new']);
+
+  renameSync(`${file}.new`, file);
+  await client.delete('visitor');
   await ring(client, ['export', file]);
   assert.match(readFileSync(file, 'utf8'), /"keys":0/);
+  const page = async (query) => JSON.parse((await client.ask('GET', `/export${query}`)).text);
+  assert.deepEqual((await page('?tombstones=true')).tombstones, [{ key: 'visitor' }]);
+  assert.equal((await page('')).tombstones, undefined);
 });
 
 test('a ring without keys and with too few members for a read has no export', async (t) => {

@@ -41,6 +41,18 @@ test('a coordinator names full replicas at once, and serves again when they have
     expect(a.status().full_nodes).toEqual([]);
   }));
 
+test('a put that waits out its own timeout names the full replica', () =>
+  runCase(ring(3), async ({ world }) => {
+    const [a, b, c] = world.machines;
+    b.disk.capacity = b.disk.bytes.length + 900;
+    await world.scheduler.pass(2_000);
+    c.thread.pause();
+    const put = direct(a)({ kind: 'put', key: 'k', value: 'v', timeoutMs: 500 });
+    expect((await settled(world, put)).error).toMatch(/too few replicas stored.*disk of B is full/);
+    c.thread.resume();
+    b.disk.capacity = Infinity;
+  }));
+
 test('with no byte free a node serves every read, acknowledges nothing, and resumes', () =>
   runCase(ring(3), async ({ world, oracle }) => {
     const [a, , c] = world.machines;

@@ -171,10 +171,15 @@ export interface Peer {
   refusals(): RingRefusals;
   /** Returns a number that changes whenever the result of `refusals` does. */
   refusalRevision(): number;
-  /** Returns why replicas refused a write whose failure the last `pump` delivered. */
+  /** Returns why replicas refuse a pending write, or one whose failure the last `pump` delivered. */
   writeRefusal(request: number): WriteRefusal | null;
   /** Returns the id under which `nextPage` delivers the result. */
-  scan(after: Uint8Array | undefined, limit: number, allowDown: boolean): number;
+  scan(
+    after: Uint8Array | undefined,
+    limit: number,
+    allowDown: boolean,
+    connected: Uint32Array,
+  ): number;
   nextPage(): ScanPage | null;
   newCheck(): HealthCheck;
   /** Responds to a probe. The response may leave once the present `commitMark` is durable. */

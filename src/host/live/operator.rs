@@ -37,8 +37,8 @@ impl Host {
         self.fullness.is_some()
     }
 
-    /// Asks all members for a page of their records, and returns the id under which
-    /// [`Host::next_page`] delivers the merged page.
+    /// Asks all members, and the connected former members, for a page of their records. Returns
+    /// the id under which [`Host::next_page`] delivers the merged page.
     ///
     /// # Errors
     /// When the host is not a member, or too many scans are running.
@@ -46,9 +46,7 @@ impl Host {
         if !self.is_member() {
             return Err(ScanError::NotAMember);
         }
-        let node = self.view();
-        let members = node.membership().roster().nodes().iter().copied();
-        let up: Vec<NodeId> = members.filter(|&member| !node.is_suspected(member)).collect();
+        let up = query.recipients(self.view());
         let (after, limit) = (query.after.clone(), query.limit);
         let scan = self.scans.begin(now.monotonic, query, up.clone())?;
         for member in up {

@@ -40,7 +40,8 @@ impl Host {
             return Ok(());
         }
         // A scan asks every node now. The failure detector takes seconds to notice a crash.
-        let scan = self.scan(now, ScanQuery { after: None, limit: 1, allow_down: true });
+        let query = ScanQuery { after: None, limit: 1, allow_down: true, connected: Vec::new() };
+        let scan = self.scan(now, query);
         let scan = scan.map_err(|error| match error {
             ScanError::NotAMember => RemovalError::NotAMember,
             _ => RemovalError::Busy,

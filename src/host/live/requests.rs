@@ -104,6 +104,15 @@ impl Host {
         self.requests.causes.iter().find(|(other, _)| *other == request).map(|(_, cause)| cause)
     }
 
+    /// Lets [`Host::failure_cause`] explain a write whose client gives up before the node does.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
+    pub(crate) fn explain_pending_write(&mut self, request: u64) {
+        let Some(Pending::Write(key)) = self.requests.pending.get(&request) else { return };
+        let timeout = Failure { reason: FailureReason::Timeout, needed: 0, reached: 0 };
+        let cause = self.cause_of_write(key.clone(), &timeout);
+        self.requests.causes.extend(cause.map(|cause| (request, cause)));
+    }
+
     /// Returns the replicas that may have the key of a read that has just timed out.
     pub(crate) fn silent_replicas(&self, request: u64) -> &[NodeId] {
         self.view().silent_replicas(Origin::Client { client: DRIVER, request })

@@ -68,9 +68,10 @@ impl Peer {
         to_js(&PeerView::new(&self.host).conflicts())
     }
 
-    /// Returns why replicas refused a write whose failure the last `pump` delivered.
+    /// Returns why replicas refuse a pending write, or one whose failure the last `pump` delivered.
     #[wasm_bindgen(js_name = writeRefusal, unchecked_return_type = "WriteRefusal | null")]
-    pub fn write_refusal(&self, request: f64) -> Result<JsValue, JsError> {
+    pub fn write_refusal(&mut self, request: f64) -> Result<JsValue, JsError> {
+        self.host.explain_pending_write(request as u64);
         to_js(&PeerView::new(&self.host).write_refusal(request as u64))
     }
 
@@ -97,14 +98,17 @@ impl Peer {
     }
 
     /// Begins to list up to `limit` keys of the whole ring after a key. Returns the id under which
-    /// `nextPage` delivers them.
+    /// `nextPage` delivers them. `connected` are the nodes to which this one has a link.
     pub fn scan(
         &mut self,
         after: Option<Vec<u8>>,
         limit: u32,
         allow_down: bool,
+        connected: &[u32],
     ) -> Result<u32, JsError> {
-        let query = ScanQuery { after: after.as_deref().map(Key::new), limit, allow_down };
+        let after = after.as_deref().map(Key::new);
+        let connected = connected.iter().copied().map(NodeId).collect();
+        let query = ScanQuery { after, limit, allow_down, connected };
         let id = self.host.scan(clock::now(), query);
         id.map_err(|error| said(PeerView::new(&self.host).scan_error(&error)))
     }

@@ -88,7 +88,7 @@ fn scan(ring: &mut Loopback, limit: u32, allow_down: bool) -> Result<Vec<String>
     let (mut keys, mut after) = (Vec::new(), None);
     loop {
         let now = ring.clock();
-        ring.host(0).scan(now, ScanQuery { after, limit, allow_down })?;
+        ring.host(0).scan(now, ScanQuery { after, limit, allow_down, connected: Vec::new() })?;
         let poll = |_| {
             ring.run(20);
             let now = ring.clock();
@@ -177,7 +177,7 @@ fn a_scan_waits_five_seconds_for_a_member_that_is_not_suspected_yet() {
     let mut ring = Loopback::configured(&["A", "B", "C"], r#"{ "n": 2 }"#);
     ring.kill(2);
     let mut now = ring.clock();
-    let query = ScanQuery { after: None, limit: 1, allow_down: true };
+    let query = ScanQuery { after: None, limit: 1, allow_down: true, connected: Vec::new() };
     ring.host(0).scan(now, query).expect("the scan begins");
     ring.run(100);
     let is_over = [4_999, 1].map(|ms| {
@@ -194,7 +194,8 @@ fn a_page_holds_at_most_256_kib_of_keys_and_records() {
         for key in ["k1", "k2", "k3"] {
             ring.store(0, key, &"x".repeat(value_bytes), Clock::default());
         }
-        let (now, query) = (ring.clock(), ScanQuery { after: None, limit: 9, allow_down: false });
+        let now = ring.clock();
+        let query = ScanQuery { after: None, limit: 9, allow_down: false, connected: Vec::new() };
         ring.host(0).scan(now, query).expect("the scan begins");
         ring.host(0).next_page(now).and_then(|(_, page)| page.ok()).expect("a page").records
     };

@@ -7,6 +7,7 @@ import { resolve } from 'node:path';
  * @typedef {object} Shell
  * @property {string} invitation Introduces example commands.
  * @property {string} curl
+ * @property {string} move Renames a file, and replaces any other of that name.
  * @property {string} npm
  * @property {string} npx
  * @property {(text: string) => string} quote Returns one argument with exactly this text.
@@ -21,6 +22,7 @@ const PLAIN_WORD = /^[\w/][\w/.:-]*$/;
 const POSIX = {
   invitation: 'Try:',
   curl: 'curl',
+  move: 'mv',
   npm: 'npm',
   npx: 'npx',
   quote: (text) => (PLAIN_WORD.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`),
@@ -44,6 +46,7 @@ const POWERSHELL = {
   invitation: 'Try, in PowerShell:',
   // In PowerShell 5, `curl` is an alias of Invoke-WebRequest.
   curl: 'curl.exe',
+  move: 'mv -Force -LiteralPath',
   // `npm` would be npm.ps1, which loses the `--` before a script's flags (npm/cli#4903).
   npm: 'npm.cmd',
   npx: 'npx.cmd',

@@ -19,6 +19,7 @@ const SCHEMAS = {
       error: text('What went wrong'),
       deleted: { type: 'boolean', description: 'With 404: whether the key has a tombstone' },
       definite: { type: 'boolean', description: 'Whether the request definitely had no effect' },
+      rebalancing: { type: 'boolean', description: 'With 503: an export must wait for transfers' },
       needed: { type: 'integer', description: 'The number of responses that the quorum required' },
       reached: { type: 'integer', description: 'The number of nodes that were reached' },
     },

@@ -2493,7 +2493,15 @@ export interface ScanPage {
      * Whether the error is that no replica of some partition responded.
      */
     lacks_replica: boolean;
+    /**
+     * Whether the error is that the nodes have different views of the membership.
+     */
+    is_rebalancing: boolean;
     records: ScanRecord[];
+    /**
+     * The keys that have only tombstones.
+     */
+    tombstones: Bytes[];
     /**
      * The key after which the next page begins.
      */

@@ -18,7 +18,7 @@ function waiting(options = {}) {
   const host = {
     call: (work) => work(peer),
     unavailable: (reason) => new Error(reason),
-    isLinked: () => state.isLinked,
+    connected: () => (state.isLinked ? [2] : []),
     log() {},
   };
   const founding = new Founding(host, { hasSeeds: false, isSecretNew: false, ...options });

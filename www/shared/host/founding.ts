@@ -28,8 +28,8 @@ export interface FoundingHost {
   /** Calls the node and schedules its next turn. */
   call<T>(work: (peer: Peer) => T): T;
   unavailable(reason: string): Error;
-  /** Whether the node has a link to any other. */
-  isLinked(): boolean;
+  /** Returns the nodes to which there is a link. */
+  connected(): number[];
   log(line: string): void;
 }
 
@@ -64,7 +64,7 @@ export class Founding {
   /** Whether this is a server's node, and neither it nor any node that it reaches has a ring. */
   isWaiting(peer: Peer): boolean {
     if (!this.#options || peer.hasRing() || peer.zoneError()) return false;
-    return !this.#options.hasSeeds || this.#host.isLinked();
+    return !this.#options.hasSeeds || this.#host.connected().length > 0;
   }
 
   /** Returns the sentences to append to a waiting node's error, and otherwise an empty text. */

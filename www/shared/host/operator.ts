@@ -32,6 +32,8 @@ export interface OperatorHost extends ChecksHost, FoundingHost {
   /** The names or addresses through which the node joins its ring. */
   seeds: string[];
   refusals: Refusals;
+  /** Returns the nodes to which this one has a link. */
+  connected(): number[];
   /** The reason that a seed has recently given for refusing this node. */
   joinError(): string | null;
 }
@@ -124,7 +126,8 @@ export class Operator {
   async scan(after: Uint8Array | undefined, limit: number, allowDown: boolean): Promise<ScanPage> {
     this.#refuseIfWaiting();
     try {
-      const id = this.#host.call((peer) => peer.scan(after, limit, allowDown));
+      const connected = Uint32Array.from(this.#host.connected());
+      const id = this.#host.call((peer) => peer.scan(after, limit, allowDown, connected));
       return new Promise((resolve, reject) => this.#scans.set(id, { resolve, reject }));
     } catch (error) {
       throw isTrap(error) ? error : this.#host.unavailable((error as Error).message);

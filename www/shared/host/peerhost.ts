@@ -125,7 +125,9 @@ export class PeerHost {
     this.ring = options.ring;
     this.#formerMembers = options.formerMembers ?? [];
     this.#formerZones = options.formerZones;
-    this.#requests = new Requests(options.clock);
+    this.#requests = new Requests(options.clock, (timeout) =>
+      this.#peer ? withAdvice(this.#peer, timeout) : timeout,
+    );
     this.#refusals = new Refusals(options.log);
     this.operator = new Operator({
       call: (work) => this.#call(work),
@@ -134,7 +136,7 @@ export class PeerHost {
       seeds: options.targets.map(({ label, name, address }) => label ?? (name || address)),
       refusals: this.#refusals,
       founding: options.founding,
-      isLinked: () => this.links.nodes().length > 0,
+      connected: () => this.links.nodes(),
       stall: () => this.#stall(),
       sendProbe: (...probe) => this.#agent.sendProbe(...probe),
       joinError: () => (Date.now() < this.#lastRejection.until ? this.#lastRejection.reason : null),

@@ -84,7 +84,7 @@ function readable({ key, nodes }: { key: Uint8Array; nodes: string[] }): Refused
   return { key: decoder.decode(key), path: keyPath(key), nodes };
 }
 
-/** Adds advice to a reply that has just been pumped, if replicas have refused its write. */
+/** Adds advice to a reply that has just been pumped or has timed out, if replicas have refused its write. */
 export function withAdvice(peer: Peer, reply: Reply): Reply {
   const refusal = reply.outcome === 'failed' && peer.writeRefusal(reply.request);
   if (!refusal) return reply;

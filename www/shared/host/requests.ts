@@ -14,9 +14,12 @@ type Pending = { resolve: (reply: Reply) => void; cancelTimer: () => void };
 export class Requests {
   readonly #pending = new Map<number, Pending>();
   readonly #clock: Timers;
+  readonly #explain: (timeout: Reply) => Reply;
 
-  constructor(clock = REAL_TIME) {
+  /** `explain` may add the cause to the failure of a request that has timed out. */
+  constructor(clock = REAL_TIME, explain = (timeout: Reply): Reply => timeout) {
     this.#clock = clock;
+    this.#explain = explain;
   }
 
   get size(): number {
@@ -26,7 +29,8 @@ export class Requests {
   /** Resolves with the node's reply to a request, or with an indefinite failure. */
   wait(request: number, timeoutMs: number): Promise<Reply> {
     const ms = timeoutMs || DEFAULT_TIMEOUT_MS;
-    const expire = () => this.settle(failed(request, `no response within ${ms} ms`, false));
+    const expire = () =>
+      this.settle(this.#explain(failed(request, `no response within ${ms} ms`, false)));
     return new Promise((resolve) => {
       this.#pending.set(request, { resolve, cancelTimer: this.#clock.after(ms, expire) });
     });

@@ -57,6 +57,7 @@ async function started(given: object = {}, options: Partial<HostOptions> = {}, m
     isForcing: vi.fn(),
     nextAbandoned: vi.fn(),
     statusDetails: vi.fn(),
+    writeRefusal: vi.fn(),
     refusalRevision: () => 0,
     refusals: () => ({ full: [], keys: [] }),
     linked: vi.fn(),

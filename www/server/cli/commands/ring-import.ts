@@ -5,7 +5,7 @@ import { Mistake } from '../../adapters/node/mistake.ts';
 import { BATCH } from '../../http/record.ts';
 import { BadFlag, parseFlags } from '../flags.ts';
 import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
-import { readRecords } from '../ring/export-file.ts';
+import { keyText, readRecords } from '../ring/export-file.ts';
 import { count, Progress, percent } from '../ring/progress.ts';
 import { type Incomplete, upload } from '../ring/upload.ts';
 
@@ -66,10 +66,8 @@ export async function main(args: string[]): Promise<void> {
 }
 
 function describe(file: string, { line, record, missing, reason }: Incomplete): string {
-  const key =
-    record.key === undefined ? `${record.key_base64} (base64)` : JSON.stringify(record.key);
   const versions = `${missing} of ${count(record.versions.length, 'version')}`;
-  return `${file}, line ${line}: the key ${key} lacks ${versions}, because ${reason}.`;
+  return `${file}, line ${line}: the key ${keyText(record)} lacks ${versions}, because ${reason}.`;
 }
 
 /** Checks a whole file before anything is written. Returns its number of keys, or 0 for a pipe. */

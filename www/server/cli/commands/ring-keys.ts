@@ -3,6 +3,7 @@
 import { pipeline } from 'node:stream/promises';
 import { BadFlag, parseFlags } from '../flags.ts';
 import { CONNECTION_OPTIONS, CONNECTION_USAGE, RingClient } from '../ring/client.ts';
+import { ringPages } from '../ring/pages.ts';
 import { count, Progress, percent } from '../ring/progress.ts';
 
 export const usage = (invocation: string): string => `Usage: ${invocation} [OPTIONS]
@@ -43,7 +44,7 @@ export async function main(args: string[]): Promise<void> {
   let next: string | undefined;
   async function* text(): AsyncGenerator<string> {
     let keys = 0;
-    for await (const page of client.pages(query, Number(values.limit ?? Infinity))) {
+    for await (const page of ringPages(client, query, Number(values.limit ?? Infinity))) {
       yield page.records.map(format).join('');
       next = page.next;
       keys += page.records.length;

@@ -5,7 +5,6 @@ import { request as httpsRequest } from 'node:https';
 import { text as readText } from 'node:stream/consumers';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { setFlagsFromString } from 'node:v8';
-import { PAGE_KEYS_MAX } from '../../../shared/generated/limits.ts';
 import {
   noNonceError,
   nonceIn,
@@ -14,7 +13,6 @@ import {
   tokenFor,
 } from '../../../shared/http-token.ts';
 import { Mistake } from '../../adapters/node/mistake.ts';
-import type { ExportPage } from '../../http/routes/export.ts';
 import { BadFlag, socketUrl } from '../flags.ts';
 import { readSecret } from '../node-secret.ts';
 
@@ -149,24 +147,6 @@ export class RingClient {
         throw new ErrorResponse(message, status, json);
       }
       await sleep(pause);
-    }
-  }
-
-  /** Yields the ring's pages until `limit` keys are listed, and warns about each skipped node. */
-  async *pages(query: Record<string, string>, limit = Infinity): AsyncGenerator<ExportPage> {
-    const parameters = new URLSearchParams(query);
-    const warned = new Set<string>();
-    for (let left = limit; left > 0;) {
-      parameters.set('limit', String(Math.min(left, PAGE_KEYS_MAX)));
-      const page = await this.request<ExportPage>('GET', `/export?${parameters}`);
-      for (const name of page.skipped.filter((one) => !warned.has(one))) {
-        warned.add(name);
-        console.error(`Warning: ${name} is down. Writes that reached no other node are missing.`);
-      }
-      yield page;
-      if (page.next === undefined) return;
-      parameters.set('after', page.next);
-      left -= page.records.length;
     }
   }
 }

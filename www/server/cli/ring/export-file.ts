@@ -4,7 +4,9 @@
  */
 
 import { FileDecoder } from '../../../shared/file-text.ts';
-import { decodeRecord } from '../../http/record.ts';
+import { parseLine } from '../../http/json-line.ts';
+import { decodeRecord, type KeyRecord } from '../../http/record.ts';
+import type { ExportPage } from '../../http/routes/export.ts';
 import { BadFlag } from '../flags.ts';
 import { whereUnixToolsRun } from '../shell.mjs';
 import { decompress } from './decompress.ts';
@@ -21,17 +23,36 @@ export interface RecordLine {
   record: { key?: string; key_base64?: string; versions: unknown[] };
 }
 
+/** The fields that tell a header and a trailer from a record. */
+type Fields = { format?: unknown; version?: unknown; end?: unknown; keys?: unknown };
+
+/** Returns a record's key as messages show it. */
+export function keyText({ key, key_base64 }: RecordLine['record']): string {
+  return key === undefined ? `${key_base64} (base64)` : JSON.stringify(key);
+}
+
 /** Returns a line of ASCII, which no shell, editor or mail program re-encodes. */
 export function asciiLine(json: unknown): string {
   const escaped = (unit: string) => `\\u${unit.charCodeAt(0).toString(16).padStart(4, '0')}`;
   return `${JSON.stringify(json).replace(/[\x7f-\uffff]/g, escaped)}\n`;
 }
 
+/** Yields the text of an export, a page at a time. */
+export async function* exportText(pages: AsyncIterable<ExportPage>): AsyncGenerator<string> {
+  let keys = 0;
+  yield asciiLine(HEADER);
+  for await (const { records } of pages) {
+    yield records.map(asciiLine).join('');
+    keys += records.length;
+  }
+  yield asciiLine(trailer(keys));
+}
+
 /** Yields each record. Throws at an invalid line, or if the file is cut short. */
 export async function* readRecords(
   name: string,
   chunks: AsyncIterable<Uint8Array>,
-): AsyncGenerator<RecordLine> {
+): AsyncGenerator<RecordLine & { decoded: KeyRecord }> {
   let [number, keys, isOpen, isEmpty] = [1, 0, false, true];
   let isUtf16 = false;
   const texts = decode(decompress(name, chunks), (decoder) => {
@@ -40,7 +61,7 @@ export async function* readRecords(
   try {
     for await (const line of lines(texts)) {
       if (isUtf16 && isOpen) checkAscii(line);
-      const json = line.trim() ? JSON.parse(line) : undefined;
+      const json = line.trim() ? (parseLine(line) as Fields | null) : undefined;
       if (json?.format === HEADER.format) {
         if (isOpen) break;
         if (json.version !== HEADER.version) throw versionError(json.version);
@@ -49,9 +70,9 @@ export async function* readRecords(
         if (json.keys !== keys) throw countError(json.keys, keys);
         isOpen = false;
       } else if (json !== undefined) {
-        decodeRecord(json);
+        const decoded = decodeRecord(json);
         keys += 1;
-        yield { line: number, record: json };
+        yield { line: number, record: json as RecordLine['record'], decoded };
       }
       isEmpty &&= json === undefined;
       number += 1;

@@ -12,6 +12,8 @@ import type { RingService } from '../service.ts';
 
 export interface ExportPage {
   records: Record<string, unknown>[];
+  /** The deleted keys within the page, under `tombstones`. */
+  tombstones?: Record<string, unknown>[];
   /** The cursor of the next page. The last page has none. */
   next?: string;
   /** The estimated share of the keys up to the end of this page, from 0 to 1. */
@@ -22,8 +24,9 @@ export interface ExportPage {
 
 const PARAMETERS = [
   parameter('query', 'after', 'The `next` of the previous page'),
-  parameter('query', 'limit', 'The most keys in the page', range(PAGE_KEYS_MAX)),
+  parameter('query', 'limit', 'The most records in the page', range(PAGE_KEYS_MAX)),
   parameter('query', 'keys_only', 'Leave out the versions', { type: 'boolean' }),
+  parameter('query', 'tombstones', 'Also list the deleted keys', { type: 'boolean' }),
   parameter('query', 'allow_down', 'Skip nodes that are down', { type: 'boolean' }),
 ];
 const NAMES = PARAMETERS.map(({ name }) => name);
@@ -31,17 +34,15 @@ const VERSION = object(
   {},
   { value: 'string', value_base64: 'string', metadata: 'object', deleted: 'boolean' },
 );
-const RECORD = object(
-  {},
-  { key: 'string', key_base64: 'string', versions: { type: 'array', items: VERSION } },
-);
+const KEY = { key: 'string', key_base64: 'string' };
+const RECORD = object({}, { ...KEY, versions: { type: 'array', items: VERSION } });
 const PAGE = object(
   {
     records: { type: 'array', items: RECORD },
     progress: 'number',
     skipped: { type: 'array', items: { type: 'string' } },
   },
-  { next: 'string' },
+  { next: 'string', tombstones: { type: 'array', items: object({}, KEY) } },
 );
 
 export const exportPage: Route<RingService> = {
@@ -57,12 +58,14 @@ export const exportPage: Route<RingService> = {
       const after = decodeCursor(query.get('after'));
       const limit = integerIn(query, 'limit', PAGE_KEYS_MAX) || PAGE_KEYS_MAX;
       const isKeysOnly = booleanIn(query, 'keys_only');
+      const listsTombstones = booleanIn(query, 'tombstones');
       const { operator } = await service.node();
       const page = await operator.scan(after, limit, booleanIn(query, 'allow_down'));
-      if (page.error) throw notYet(page.error);
+      if (page.error) throw refusalOf(page.error, page.is_rebalancing);
       if (!after && page.records.length === 0) checkEmptyRing(operator.status());
       return json({
-        records: page.records.map(isKeysOnly ? ({ key }) => encodeBytes('key', key) : encodeRecord),
+        records: page.records.map(isKeysOnly ? ({ key }) => encodeKey(key) : encodeRecord),
+        tombstones: listsTombstones ? page.tombstones.map(encodeKey) : undefined,
         next: page.next ? encodeCursor(page.next) : undefined,
         progress: page.progress,
         skipped: page.skipped,
@@ -70,6 +73,14 @@ export const exportPage: Route<RingService> = {
     },
   },
 };
+
+const encodeKey = (key: Uint8Array): Record<string, string> => encodeBytes('key', key);
+
+function refusalOf(error: string, isRebalancing: boolean): Refusal {
+  const refusal = notYet(error);
+  if (isRebalancing) refusal.more.rebalancing = true;
+  return refusal;
+}
 
 /** A founder that has lost its folder is a ring of one node, and must not pass for its old ring. */
 function checkEmptyRing({ keys, members, r }: RingStatus): void {
