@@ -32,8 +32,6 @@ export interface OperatorHost extends ChecksHost, FoundingHost {
   /** The names or addresses through which the node joins its ring. */
   seeds: string[];
   refusals: Refusals;
-  /** Returns the nodes to which this one has a link. */
-  connected(): number[];
   /** The reason that a seed has recently given for refusing this node. */
   joinError(): string | null;
 }

@@ -8,6 +8,7 @@ import {
   CONNECTION_USAGE,
   type ConnectionFlags,
   ErrorResponse,
+  NotANode,
   RingClient,
 } from '../ring/client.ts';
 import { Progress } from '../ring/progress.ts';
@@ -37,9 +38,10 @@ async function attempt(flags: ConnectionFlags): Promise<Initialised | Mistake> {
     const client = await RingClient.connect(flags);
     return await client.request<Initialised>('POST', '/init', undefined, []);
   } catch (error) {
-    const isFinal = error instanceof ErrorResponse && error.httpStatus < 500;
-    if (error instanceof BadFlag || isFinal || !(error instanceof Mistake)) throw error;
-    return error;
+    if (error instanceof BadFlag || error instanceof NotANode) throw error;
+    if (error instanceof ErrorResponse && error.httpStatus < 500) throw error;
+    if (error instanceof Mistake) return error;
+    throw error;
   }
 }
 

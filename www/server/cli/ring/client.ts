@@ -52,6 +52,9 @@ export interface ConnectionFlags {
 /** A request whose body may have been too large for a proxy in front of the node. */
 export class BodyRefused extends Mistake {}
 
+/** The server responds, but not as a node does. */
+export class NotANode extends Mistake {}
+
 /** The connection broke, as when a node closes an idle one just as a request leaves. */
 class ConnectionReset extends Mistake {}
 
@@ -98,7 +101,7 @@ export class RingClient {
     const { status, json } = await sendAgainIfReset('GET', `${base}/health`, { signal });
     if (!json?.ring && status >= 300 && status !== 404)
       throw new Mistake(json?.error ?? foreignStatus(base, status));
-    if (!json?.ring) throw new Mistake(`${base} is not a node of a ring`);
+    if (!json?.ring) throw new NotANode(`${base} is not a node of a ring`);
     return new RingClient(`${base}/rings/${json.ring}`, secret, flags, signal);
   }
 

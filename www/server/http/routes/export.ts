@@ -82,7 +82,7 @@ function refusalOf(error: string, isRebalancing: boolean): Refusal {
   return refusal;
 }
 
-/** A founder that has lost its folder is a ring of one node, and must not pass for its old ring. */
+/** A node that has founded a ring by mistake must not pass for the ring whose backup a shell empties. */
 function checkEmptyRing({ keys, members, r }: RingStatus): void {
   const { length } = members.filter(({ membership }) => membership !== 'removed');
   // With fewer than R members, each is a replica of every key.
