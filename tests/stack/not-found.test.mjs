@@ -33,8 +33,9 @@ async function stopThree({ world, oracle }) {
   const [a, b, ...others] = world.machines;
   await store(world);
   for (const machine of others) oracle.stop(machine);
-  await world.scheduler.pass(12_000);
   const isUp = (id) => id === a.id || id === b.id;
+  const suspectsAll = () => a.status().members.every(({ id, is_up }) => is_up === isUp(id));
+  expect(await world.scheduler.until(suspectsAll, 30_000)).toBe(true);
   const offline = KEYS.filter((key) => !world.limits.replicasOf(a, key).some(isUp));
   expect(offline.length).toBeGreaterThan(0);
   return offline;
