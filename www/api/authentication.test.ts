@@ -169,3 +169,14 @@ test('a signal ends only its own call while calls wait for a shared nonce', asyn
   await expect(first).rejects.toMatchObject({ definite: true });
   expect(await third).toEqual({ context: 'ctx' });
 });
+
+test('a write that got 401 has definitely failed, even if no new nonce arrives', async () => {
+  const servers = { a: start() };
+  const { client } = connect(servers);
+  await client.put('k', 1);
+  servers.a = async ({ method }) => {
+    if (method === 'PUT') return new Response(null, { status: 401 });
+    throw new TypeError('the connection was reset');
+  };
+  await expect(client.put('k', 2)).rejects.toMatchObject({ definite: true, status: 0 });
+});

@@ -33,3 +33,10 @@ test.each([
   await expect(route(request, env as unknown as Env)).rejects.toThrow('stopped');
   expect(get.mock.calls.map(([, options]) => options?.retry?.maxRetries)).toEqual(limits);
 });
+
+test.each(['', '/nodes/A', '/nodes/C'])('%s/rings/edge/init reaches the first node', async (at) => {
+  const get = (id: string) => ({ fetch: async () => new Response(id) });
+  const env = { RING: 'edge', NODES: 'B,A,C', NODE: { idFromName: String, get } };
+  const request = new Request(`http://localhost${at}/rings/edge/init`, { method: 'POST' });
+  expect(await (await route(request, env as unknown as Env)).text()).toBe('edge/B');
+});
