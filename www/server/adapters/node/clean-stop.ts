@@ -1,6 +1,6 @@
 /** The note, beside a journal, of where that ended when its node stopped cleanly. */
 
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, unlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { syncFolder } from './durable.ts';
 
@@ -33,7 +33,7 @@ export class CleanStopNote {
   /** Deletes the note durably. After the first call, this costs nothing. */
   delete(): void {
     if (this.#mayExist && existsSync(this.#path)) {
-      rmSync(this.#path);
+      unlinkSync(this.#path);
       syncFolder(this.#folder);
     }
     this.#mayExist = false;
