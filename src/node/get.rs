@@ -186,7 +186,10 @@ impl Node {
         op.tally.set_client_told(true);
         let merged = op.merged().as_ref();
         let clock = merged.map_or_else(Clock::default, |held| held.clock());
-        let siblings = merged.filter(|held| !held.is_deleted()).cloned();
+        let mut siblings = merged.filter(|held| !held.is_deleted()).cloned();
+        if self.config.follows(Rule::HideTombstones) {
+            siblings = siblings.map(|all| all.without_tombstones().unwrap_or(all));
+        }
         let mut context = Context { key: running.key.clone(), clock, reader: op.fastest() };
         prune(&self.config, &mut context, merged.map_or(&[], |held| held.versions()), out);
         let (origin, deadline) = (running.origin, running.deadline);

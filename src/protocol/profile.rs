@@ -14,6 +14,9 @@ pub(crate) enum Rule {
     TrustBusyNodes,
     /// A read says "not found" only after the primary replicas have, as they may have the key (D33).
     AwaitSlowReplicas,
+    /// A read returns a value beside a tombstone as one value, because a client cannot merge a
+    /// delete. Its context covers both (D11).
+    HideTombstones,
     /// A node that starts greets every member, so that none goes on suspecting it (D6).
     GreetMembers,
     /// An accepted hint is followed by the next at once. One batch a scan would take hours (D36).

@@ -59,6 +59,8 @@ struct Known {
     /// Something in its past was forgotten, so that it may descend from anything.
     is_vague: bool,
     is_lost: bool,
+    /// Known only where reads omit tombstones.
+    may_be_tombstone: bool,
     /// Those of its past that were seen beside it.
     beside: Slots,
     /// When its client heard that it was written. [`NEVER`] until then.
@@ -177,6 +179,7 @@ impl Causality {
             past: [0; 4],
             is_vague: false,
             is_lost: false,
+            may_be_tombstone: false,
             beside: [0; 4],
             acknowledged_at: NEVER,
         };
@@ -200,6 +203,26 @@ impl Causality {
             Some(slot) => made.replace(slot, new),
             None => made.add(new),
         }
+    }
+
+    /// Follows [`Causality::on_made`] where reads omit the tombstones beside a value (D11). The
+    /// client has seen those through its `context`, so they are in the new version's past too.
+    pub(crate) fn add_omitted_tombstones(
+        &mut self,
+        key: &Key,
+        dot: Dot,
+        may_be_tombstone: bool,
+        context: Option<&Clock>,
+    ) {
+        let Some(made) = self.keys.get_mut(key) else { return };
+        let Some(slot) = made.slot_of(dot) else { return };
+        let mut new = Known { may_be_tombstone, ..made.versions[slot].clone() };
+        for old in made.versions.iter().filter(|old| old.may_be_tombstone) {
+            if context.is_some_and(|context| context.contains(old.dot)) {
+                made.add_past(&mut new, old.dot);
+            }
+        }
+        made.versions[slot] = new;
     }
 
     /// A disk is about to take this write.

@@ -1,24 +1,30 @@
-//! The golden digests: every scenario under `www/content/scenarios`, one digest, every engine.
+//! The golden digests: every scenario ends in the same digest, on every engine.
 //!
-//! `tests/fixtures/golden.json` is the table. It is also asserted under Node and in the browsers.
-//! A change of what happens changes digests; then the commit says why and the table is written
-//! anew with `GOLDEN=write cargo test --test golden`.
+//! The tables are also asserted under Node and in the browsers. If a change of behaviour changes a
+//! digest, give the reason in the commit, and run `GOLDEN=write cargo test --test golden`.
 
 use std::collections::BTreeMap;
 use std::fs;
 use std::path::{Path, PathBuf};
 
 use dynamo_playground::base::time::Instant;
+use dynamo_playground::sim::report;
 use dynamo_playground::sim::scenario::Scenario;
 use dynamo_playground::sim::world::World;
 
-fn tests_folder() -> PathBuf {
-    Path::new(env!("CARGO_MANIFEST_DIR")).join("tests")
+const PRODUCTION: &str = "tests/fixtures/production";
+/// Each folder of scenarios, with the table of its digests.
+const TABLES: [(&str, &str); 2] = [
+    ("www/content/scenarios", "tests/fixtures/golden.json"),
+    (PRODUCTION, "tests/fixtures/golden-production.json"),
+];
+
+fn in_root(path: &str) -> PathBuf {
+    Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
 }
 
-fn scenarios() -> BTreeMap<String, Scenario> {
-    let folder = fs::read_dir(tests_folder().join("../www/content/scenarios"))
-        .expect("the scenarios are there");
+fn scenarios_in(folder: &str) -> BTreeMap<String, Scenario> {
+    let folder = fs::read_dir(in_root(folder)).expect("the scenarios are there");
     let paths = folder.map(|entry| entry.expect("an entry can be read").path());
     let read = |path: PathBuf| {
         let name = path.file_stem().expect("a file has a name").to_string_lossy().into_owned();
@@ -26,6 +32,10 @@ fn scenarios() -> BTreeMap<String, Scenario> {
         (name, Scenario::from_json(&text).expect("a committed scenario is good"))
     };
     paths.map(read).collect()
+}
+
+fn scenarios() -> impl Iterator<Item = (String, Scenario)> {
+    TABLES.into_iter().flat_map(|(folder, _)| scenarios_in(folder))
 }
 
 fn digest_of(scenario: &Scenario, slice: u64) -> String {
@@ -37,21 +47,31 @@ fn digest_of(scenario: &Scenario, slice: u64) -> String {
 
 #[test]
 fn every_scenario_ends_in_its_golden_digest() {
-    let path = tests_folder().join("fixtures/golden.json");
-    let digests: BTreeMap<String, String> =
-        scenarios().iter().map(|(name, s)| (name.clone(), digest_of(s, u64::MAX))).collect();
-    if std::env::var("GOLDEN").is_ok_and(|wish| wish == "write") {
-        let text = serde_json::to_string_pretty(&digests).expect("digests are text") + "\n";
-        fs::write(&path, text).expect("the table can be written");
+    for (folder, table) in TABLES {
+        let digest = |(name, scenario)| (name, digest_of(&scenario, u64::MAX));
+        let digests: BTreeMap<_, _> = scenarios_in(folder).into_iter().map(digest).collect();
+        if std::env::var("GOLDEN").is_ok_and(|wish| wish == "write") {
+            let text = serde_json::to_string_pretty(&digests).expect("digests are text") + "\n";
+            fs::write(in_root(table), text).expect("the table can be written");
+        }
+        let text = fs::read_to_string(in_root(table)).expect("the table is there");
+        let golden: BTreeMap<String, String> = serde_json::from_str(&text).expect("it is JSON");
+        assert_eq!(digests, golden);
     }
-    let table = fs::read_to_string(&path).expect("the table is there");
-    let golden: BTreeMap<String, String> = serde_json::from_str(&table).expect("it is JSON");
-    assert_eq!(digests, golden);
+}
+
+#[test]
+fn the_production_scenarios_meet_their_expectations() {
+    for (name, scenario) in scenarios_in(PRODUCTION) {
+        let mut world = World::from_scenario(&scenario);
+        world.run_to(scenario.until(), u64::MAX);
+        assert_eq!(report::verdict(&world, &scenario).complaints, [""; 0], "{name}");
+    }
 }
 
 #[test]
 fn the_size_of_slices_changes_nothing() {
-    let story = &scenarios()["story"];
+    let story = &scenarios_in(TABLES[0].0)["story"];
     let whole = digest_of(story, u64::MAX);
     assert_eq!(digest_of(story, 1), whole);
     assert_eq!(digest_of(story, 97), whole);

@@ -150,14 +150,8 @@ impl Host {
         suspected().filter(|node| self.requests.congested.contains(node)).collect()
     }
 
-    /// Hides the tombstones beside a value (D11), replaces a "not found" that proves nothing (D33),
-    /// and returns the cause of a failure.
+    /// Replaces a "not found" that proves nothing (D33), and returns the cause of a failure.
     fn review(&mut self, reply: &mut ClientReply) -> Option<FailureCause> {
-        if let Reply::Got { siblings: Some(all), context } = &*reply.reply
-            && let Some(values) = all.without_tombstones()
-        {
-            reply.reply = Reply::Got { siblings: Some(values), context: context.clone() }.into();
-        }
         match (self.requests.pending.remove(&reply.request)?, &*reply.reply) {
             (Pending::Refused(cause), _) => Some(cause),
             (Pending::Write(key), Reply::Failed(failure)) => self.cause_of_write(key, failure),

@@ -158,6 +158,19 @@ effects! {
         bench.out.replies.is_empty()
     }
 
+    HideTombstones: fn a_value_beside_a_tombstone_is_one_value() {
+        let (mut bench, key) = (production(A, |_| {}), key_at(A));
+        let tombstone = Version::new(Clock::new([(stranger(2), 1)]), Content::tombstone().into());
+        for record in [version(1), Siblings::record_under(Versioning::Dotted, tombstone)] {
+            assert!(bench.node.store_own(&key, &record, &WRITE, &mut bench.out));
+        }
+        let op = Op::Get { key, r: Some(1) };
+        bench.input(Input::Request { client: ClientId(0), request: 1, op });
+        let reply = &*bench.out.replies[0].reply;
+        assert!(matches!(reply, Reply::Got { context, .. } if context.clock.entries().len() == 2));
+        reply.versions().len() == 1
+    }
+
     GreetMembers: fn a_node_greets_the_members_until_they_respond() {
         let mut bench = production(A, |_| {});
         bench.receive(B, Message::Repaired { request: RequestId::default() });

@@ -253,6 +253,17 @@ impl Oracle {
         self.pasts.truth.on_made(key, dot, shown);
     }
 
+    /// Adds the tombstones that a client has seen only through its context to a version's past.
+    pub(crate) fn add_omitted_tombstones(
+        &mut self,
+        key: &Key,
+        dot: Dot,
+        may_be_tombstone: bool,
+        context: Option<&Clock>,
+    ) {
+        self.pasts.truth.add_omitted_tombstones(key, dot, may_be_tombstone, context);
+    }
+
     /// It keeps the version that it made, or what took its place at once.
     pub fn on_kept(&mut self, key: &Key, dot: Dot, held: &Siblings) {
         self.pasts.truth.on_kept(key, dot, held);

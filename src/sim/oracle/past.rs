@@ -5,6 +5,7 @@ use std::collections::VecDeque;
 use crate::base::time::Instant;
 use crate::data::version::Versioning;
 use crate::protocol::config::{Config, N_MAX, QuorumRule};
+use crate::protocol::profile::Rule;
 
 #[derive(Clone, Debug, Default)]
 pub struct Past {
@@ -13,6 +14,8 @@ pub struct Past {
     pub n: usize,
     /// Whether writes may be answered before they are durable (§6.1).
     pub has_buffer: bool,
+    /// Whether reads omit the tombstones beside a value (D11).
+    pub omits_tombstones: bool,
     /// Whether some clock has lost entries: then a record's clock no longer tells what it covers.
     pub is_cut: bool,
     /// A place passed on to another node.
@@ -42,7 +45,16 @@ impl Past {
         let &Config { versioning, quorum, n, write_buffer, .. } = config;
         let is_restore_safe = config.safe_recovery && versioning == Versioning::Dotted;
         let has_buffer = write_buffer > 0;
-        Past { versioning, quorum, n, has_buffer, is_restore_safe, ..Past::default() }
+        let omits_tombstones = config.follows(Rule::HideTombstones);
+        Past {
+            versioning,
+            quorum,
+            n,
+            has_buffer,
+            omits_tombstones,
+            is_restore_safe,
+            ..Past::default()
+        }
     }
 
     /// Returns whether a node may have issued a counter twice.

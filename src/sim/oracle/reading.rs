@@ -63,7 +63,7 @@ impl Reading {
         let of_key = owed.of_key(key).iter();
         let due = of_key.filter(|old| old.at < began && old.copies + r > past.n);
         let is_missed = |old: &Acknowledged| match found {
-            Some(found) => !found.survives(&old.version),
+            Some(found) => !found.has_read(&old.version, past.omits_tombstones.then_some(clock)),
             None => {
                 let has_seen = |clock: &Clock| past.versioning.has_seen(clock, &old.version);
                 let mut reaped = owed.reaped_of(key).iter();

@@ -8,6 +8,7 @@ use crate::data::version::{Content, Value, Version};
 use crate::describe::failure::of_failure;
 use crate::protocol::client::Wish;
 use crate::protocol::message::{ClientReply, Input, Op, Put, Reply};
+use crate::protocol::profile::Rule;
 use crate::sim::load::cart::{self, Change};
 use crate::sim::load::stats::VERSIONS_TOLD;
 use crate::sim::load::{
@@ -375,7 +376,10 @@ impl World {
                     stats.versions[more.min(VERSIONS_TOLD - 1)] += 1;
                 }
                 if let Errand::ReadBack(own) = &flight.errand {
-                    let is_there = siblings.as_ref().is_some_and(|found| found.survives(own));
+                    let omitted =
+                        self.setup.config.follows(Rule::HideTombstones).then_some(&context.clock);
+                    let is_there =
+                        siblings.as_ref().is_some_and(|found| found.has_read(own, omitted));
                     stats.own_writes_missed += u64::from(!is_there);
                 }
                 let (r, siblings) = (self.setup.config.r, siblings.as_ref());

@@ -16,6 +16,7 @@ use crate::data::version::{Causality, Dot, Version};
 use crate::outcomes::cart_history::{CartHistory, Edit, Items};
 use crate::outcomes::tally::Finished;
 use crate::protocol::message::Reply;
+use crate::protocol::profile::Rule;
 use crate::sim::op::{OpKind, OpRecord};
 use crate::sim::oracle::owed::Acknowledged;
 use crate::sim::world::World;
@@ -145,8 +146,10 @@ impl World {
                     _ => newest,
                 };
                 let due = writes.iter().filter(|write| write.at < began);
+                let omitted =
+                    self.setup.config.follows(Rule::HideTombstones).then_some(&context.clock);
                 let mut lacking = due.map(|write| &write.version).filter(|write| match siblings {
-                    Some(found) => !found.survives(write),
+                    Some(found) => !found.has_read(write, omitted),
                     // The context of a deleted key descends from its tombstones.
                     None => !versioning.has_seen(&context.clock, write),
                 });
@@ -186,9 +189,12 @@ impl World {
         is_plain: bool,
     ) {
         let (mut by_history, mut unseen) = (by_versioning, None);
-        // The context of a deleted key does not say which tombstones it descends from.
+        // A context does not say which of the tombstones that a reply omits it descends from.
         if let Some(reply @ Reply::Got { siblings, context }) = reply
-            && (siblings.is_some() || context.clock.is_empty() && by_versioning.is_stale())
+            && match siblings {
+                Some(found) => !found.omits_tombstones(&context.clock),
+                None => context.clock.is_empty() && by_versioning.is_stale(),
+            }
         {
             match staleness::of_read(self, &context.key, siblings.as_ref(), began) {
                 Staleness::Unknown => {}

@@ -9,20 +9,25 @@ use super::{play, sim};
 use crate::sim::scenario::Scenario;
 use crate::sim::world::World;
 
-/// Embedded, because a browser has no file system. A change of `golden.json` rebuilds this.
+/// Embedded, because a browser has no file system. A change of a table rebuilds this.
 static FOLDER: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/www/content/scenarios");
+static PRODUCTION: Dir<'_> = include_dir!("$CARGO_MANIFEST_DIR/tests/fixtures/production");
 
 /// The name and text of every scenario.
 fn scenarios() -> impl Iterator<Item = (&'static str, &'static str)> {
-    FOLDER.files().map(|file| {
+    FOLDER.files().chain(PRODUCTION.files()).map(|file| {
         let name = file.path().file_stem().and_then(|stem| stem.to_str());
         name.zip(file.contents_utf8()).expect("a scenario is UTF-8")
     })
 }
 
 fn golden() -> BTreeMap<String, String> {
-    let table = include_str!("../../../tests/fixtures/golden.json");
-    serde_json::from_str(table).expect("the table is JSON")
+    let tables = [
+        include_str!("../../../tests/fixtures/golden.json"),
+        include_str!("../../../tests/fixtures/golden-production.json"),
+    ];
+    let parse = |table| serde_json::from_str::<BTreeMap<_, _>>(table).expect("the table is JSON");
+    tables.into_iter().flat_map(parse).collect()
 }
 
 #[test]
