@@ -15,7 +15,6 @@ use serde::{Deserialize, Serialize};
 use crate::base::blob::Position;
 use crate::base::id::NodeId;
 use crate::base::rng::Rng;
-use crate::base::sabotage::{Fault, is_planted};
 
 /// One of the three, the same for all nodes of a ring.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -116,9 +115,7 @@ impl Ends {
                 ((high + (low >> 64)) >> 64) as usize
             }
             Ends::At(ends) => {
-                let position =
-                    position.0.wrapping_add(u128::from(is_planted(Fault::RangeLosesItsEnd)));
-                let at = ends.partition_point(|&end| u128::from(end) << 64 < position);
+                let at = ends.partition_point(|&end| u128::from(end) << 64 < position.0);
                 if at == ends.len() { 0 } else { at }
             }
         }

@@ -12,7 +12,6 @@
 //! ```
 
 use crate::base::id::{NodeId, RequestId};
-use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::Instant;
 use crate::data::merkle::Trees;
 use crate::node::Node;
@@ -192,7 +191,7 @@ impl Node {
     ) -> bool {
         let cause = Cause::message(Mechanism::AntiEntropy, request, from);
         let mut has_room = true;
-        for (key, record) in records.iter().filter(|_| !is_planted(Fault::NothingMended)) {
+        for (key, record) in records {
             let partition = self.ring().partition_of(key.position());
             if !self.ring().is_home(partition, self.id) || !self.ring().is_home(partition, from) {
                 continue;
@@ -247,9 +246,8 @@ impl Node {
         if !is_awaited && !self.flow.is_on {
             return;
         }
-        let is_ignored = is_planted(Fault::AskerIgnoresRecords);
-        let has_room = is_ignored
-            || self.mend(now, Source::Exchange(self.id), (from, request), &different.records, out);
+        let has_room =
+            self.mend(now, Source::Exchange(self.id), (from, request), &different.records, out);
         if !has_room && self.flow.is_on {
             self.flow.links.to(self.id).on_refused(now, chunk_bytes(&different.records));
         }

@@ -17,7 +17,6 @@ use smallvec::SmallVec;
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, RequestId};
 use crate::base::pool::Pooled;
-use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::Instant;
 use crate::data::version::Record;
 use crate::node::Node;
@@ -125,9 +124,6 @@ impl Node {
                 continue;
             }
             out.send(node, Message::Repair { request, key: key.clone(), siblings: result.clone() });
-            if is_planted(Fault::RepairNotAwaited) {
-                write_back.on_held(node);
-            }
         }
         op.write_back = Some(write_back);
         let is_own_repaired = is_own_stale && self.store_repair(&key, &result, &cause, out);

@@ -70,7 +70,7 @@ impl Node {
         }
 
         let Quorum { replicas, .. } = &quorum;
-        let tally = Tally::of_get(need, self.rule_for(partition, replicas), replicas);
+        let tally = Tally::new(need as usize, self.rule_for(partition, replicas), replicas);
         let mut op = GetOp::new(tally);
         op.trusts_fallbacks = trusts_fallbacks;
         let (kind, homes) = (Kind::Get(op), self.places(partition));

@@ -14,7 +14,6 @@ use std::iter;
 
 use crate::base::id::NodeId;
 use crate::base::pool::Pooled;
-use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::{CoarseInstant, Instant};
 use crate::node::Node;
 use crate::protocol::message::{Asks, Beat, Beats, Evidence, Message, Notice, Outbox, Wanted};
@@ -107,7 +106,7 @@ impl Node {
         if !newer.is_empty() || !wanted.is_empty() {
             out.send(from, Message::News { newer, wanted });
         }
-        let is_same = self.membership.view().digest() == view || is_planted(Fault::ViewNotTold);
+        let is_same = self.membership.view().digest() == view;
         let mine = self.membership.view();
         // Who has left, and waits to be sure that all it knows is known, hears that it is.
         let is_leaver = self.membership.roster().index_of(from).is_none();

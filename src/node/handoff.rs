@@ -12,7 +12,6 @@
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, RequestId};
 use crate::base::map::Map;
-use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::Instant;
 use crate::data::version::Record;
 use crate::node::Node;
@@ -79,8 +78,7 @@ impl Node {
         self.handoff.refused.retain(|key, ()| self.hints.of_key(key).next().is_some());
         // A client may have merged the key, or room may have become free.
         self.is_replanning |= self.handoff.has_stray_hints;
-        let is_never = is_planted(Fault::HintNeverHandedOver);
-        if !self.config.hinted_handoff || self.hints.is_empty() || is_never {
+        if !self.config.hinted_handoff || self.hints.is_empty() {
             return;
         }
         let batch_max = self.config.limits.handoff_batch_max;
@@ -118,10 +116,6 @@ impl Node {
             self.on_step_sent(now, delivery.target, id, key.bytes().len() + siblings.bytes());
             let cause = Cause::own(Mechanism::Handoff, request);
             out.hands_on(&key, delivery.target, cause);
-            if is_planted(Fault::HintDeletedTooSoon) {
-                self.hints.remove(delivery.target, &key);
-                out.change(&key, Some(delivery.target), None, &cause);
-            }
             out.send(delivery.target, Message::Handoff { request, key, siblings });
         }
     }
@@ -135,7 +129,7 @@ impl Node {
         (key, siblings): (&Key, &Record),
         out: &mut Outbox,
     ) {
-        let is_home = self.is_home_of(key) || is_planted(Fault::StrangerTakesHint);
+        let is_home = self.is_home_of(key);
         let writes = out.writes.len();
         let cause = Cause::message(Mechanism::Handoff, request, from);
         let accepted = is_home && self.store_own(key, siblings, &cause, out);

@@ -20,7 +20,7 @@ use crate::data::version::{Content, Context, Record};
 use crate::node::Node;
 use crate::node::quorum::{Quorum, answer, refuse, watch_trip};
 use crate::node::recovery::prune;
-use crate::protocol::coordinator::put::{PutOp, recipients};
+use crate::protocol::coordinator::put::PutOp;
 use crate::protocol::coordinator::table::{Kind, PutMemory, Running};
 use crate::protocol::coordinator::tally::{Progress, Tally};
 use crate::protocol::message::{
@@ -95,13 +95,13 @@ impl Node {
             return refuse(origin, self.want_of_room(key, &record), need, 0, out);
         }
 
-        let tally = Tally::of_put(need, self.rule_for(partition, replicas), replicas);
+        let tally = Tally::new(need as usize, self.rule_for(partition, replicas), replicas);
         let durable = self.durable_replica(replicas);
         let kind = Kind::Put(PutOp::new(tally, version, record.clone(), durable));
         let homes = self.places(partition);
         let running = Running { origin, key: key.clone(), partition, homes, deadline, kind };
         let sequence = self.begin(now, running, need, replicas, out);
-        for replica in recipients(replicas, self.id) {
+        for replica in replicas.iter().filter(|replica| replica.node != self.id) {
             out.hands_on(key, replica.node, cause);
             let store = Message::Store {
                 request,
@@ -128,7 +128,7 @@ impl Node {
         is_durable: bool,
         out: &mut Outbox,
     ) {
-        if self.may_store(key, stands_in_for) {
+        if self.may_serve(key, stands_in_for) {
             let cause = Cause::message(Mechanism::Write, request, from);
             let is_stored = self.store_as(key, siblings, stands_in_for, &cause, out);
             let refused = (!is_stored).then(|| self.want_of_room(key, siblings));

@@ -14,7 +14,6 @@ use std::rc::Rc;
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, PartitionId, RequestId};
 use crate::base::pool::Pooled;
-use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::{Instant, Span};
 use crate::data::view::View;
 use crate::node::Node;
@@ -270,9 +269,7 @@ impl Node {
         let is_placed = !matches!(running.kind, Kind::Forward(_));
         let is_late =
             |node| is_placed && ring.is_home(partition, node) && !homes.contains(&Some(node));
-        let stands_in = |node| is_planted(Fault::StandInForTwo) && !ring.is_home(partition, node);
-        let is_asked = |node| asked.contains(&node) && !stands_in(node);
-        let is_ruled_out = |node| is_asked(node) || self.is_suspected(node) || is_late(node);
+        let is_ruled_out = |node| asked.contains(&node) || self.is_suspected(node) || is_late(node);
         if let Some(next) = replacement(ring, partition, has_stand_ins, failed, is_ruled_out) {
             self.ask_instead(now, sequence, failed, next, out);
         }
@@ -364,8 +361,7 @@ impl Node {
             return;
         }
         self.settle_not_found_at_timeout(now, sequence, out);
-        let ended = self.requests.take(sequence);
-        let Some(running) = ended.filter(|_| !is_planted(Fault::TimeoutForgotten)) else { return };
+        let Some(running) = self.requests.take(sequence) else { return };
         let (needed, reached) = match &running.kind {
             Kind::Put(op) if op.tally.is_client_told() => return,
             Kind::Get(op) if op.tally.is_client_told() && op.write_back.is_none() => return,

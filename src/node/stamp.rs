@@ -1,7 +1,6 @@
 //! How a version gets its clock, and its coordinator's counter, which never names two values.
 
 use crate::base::blob::Key;
-use crate::base::sabotage::{Fault, is_planted};
 use crate::data::version::{Actor, Clock, Dot, Record, Siblings, Version, Versioning};
 use crate::node::{Node, new_actor};
 use crate::protocol::config::Config;
@@ -25,16 +24,11 @@ impl Node {
             false => self.highest_held(&put.key),
         };
         let floor = self.floors.get(&put.key).copied().unwrap_or(self.identity.counter_floor);
-        let counter = highest.max(floor).max(put.context.get(actor));
-        let counter = match is_planted(Fault::CounterReused) {
-            true => counter.max(1),
-            false => counter.saturating_add(1),
-        };
+        let counter = highest.max(floor).max(put.context.get(actor)).saturating_add(1);
         let dot = Dot { actor, counter };
         let mut clock = match versioning {
             // What stays is told by the stamp alone, so there is no past to carry.
             Versioning::LastWriteWins => Clock::default(),
-            _ if is_planted(Fault::ContextIgnored) => Clock::default(),
             _ => put.context.clone(),
         };
         match versioning {
@@ -101,9 +95,6 @@ impl Node {
 
     /// Remembers that own counters for this key went up to `counter`, durably.
     pub(super) fn raise_floor(&mut self, key: &Key, counter: u64, out: &mut Outbox) {
-        if is_planted(Fault::FloorForgotten) {
-            return;
-        }
         let has_room = self.floors.len() < self.config.limits.floors_max;
         if has_room || self.floors.contains_key(key) {
             // A key's own floor replaces the common one, so it must not start lower.

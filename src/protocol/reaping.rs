@@ -16,7 +16,6 @@
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::map::Map;
-use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::{Instant, Span};
 use crate::data::version::Record;
 use crate::protocol::message::BurialStep;
@@ -204,13 +203,12 @@ impl Reaping {
         }
         let burial = &mut self.burials[at];
         burial.waiting.retain(|node| *node != from);
-        let is_enough = is_planted(Fault::TombstoneReapedTooSoon);
-        if let Some(next) = burial.unasked.pop_if(|_| !is_enough) {
+        if let Some(next) = burial.unasked.pop() {
             burial.waiting.push(next);
             burial.deadline = deadline;
             return Some(Then::Ask(next));
         }
-        if !burial.waiting.is_empty() && !is_enough {
+        if !burial.waiting.is_empty() {
             return None;
         }
         let mut burial = self.burials.remove(at);

@@ -12,7 +12,6 @@ use std::rc::Rc;
 
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
-use crate::base::sabotage::{Fault, is_planted};
 use crate::base::time::{Instant, Span};
 use crate::data::version::Record;
 use crate::protocol::message::{ClientReply, Durability, Message, Outbox, Stored, Write};
@@ -130,11 +129,6 @@ impl Disk {
     /// caller: it need not wait. Up to `buffer_max` writes are taken that do not hold up the call
     /// (§6.1); one more, while a flush is under way, waits like any other.
     pub fn hold(&mut self, now: Instant, cause: u64, out: &mut Outbox, buffer_max: usize) -> bool {
-        if is_planted(Fault::AcknowledgedBeforeFlush) && !out.writes.is_empty() {
-            self.gathering.is_awaited = true;
-            self.gathering.writes.append(&mut out.writes);
-            return false;
-        }
         let is_silent = out.writes.is_empty();
         let may_wait = buffer_max > 0 && out.writes.iter().all(Write::may_wait);
         let has_room = self.done_at.is_none() || self.gathering.writes.len() < buffer_max;
@@ -213,8 +207,7 @@ impl Disk {
 
     /// These are on the disk from here on.
     pub fn write(&mut self, writes: &mut Vec<Write>, see: &mut dyn FnMut(&Stored, &Write)) {
-        let lost = usize::from(is_planted(Fault::FlushLosesAWrite));
-        for write in writes.drain(..).skip(lost) {
+        for write in writes.drain(..) {
             see(&self.stored, &write);
             self.stored.apply(write);
         }

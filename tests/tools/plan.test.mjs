@@ -53,7 +53,7 @@ test('a browser test runs in the tier of its title’s row, or else in that of i
 
 test('the table names only parts that exist, and all but those that must be named', () => {
   const listed = new Set(Object.values(TIERS).flatMap(Object.keys));
-  assert.deepEqual(new Set([...listed, 'saboteurs', 'swarm']), new Set(Object.keys(SUITES)));
+  assert.deepEqual(new Set([...listed, 'swarm']), new Set(Object.keys(SUITES)));
 });
 
 test('a file’s own row overrides the row of its folder', () => {

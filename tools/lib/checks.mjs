@@ -11,14 +11,16 @@ const DENY = ['--', '-D', 'warnings'];
 // The module and the programs of its tests; there is no command line.
 const WASM = ['--target', wasmTarget, '--lib', '--tests'];
 const MEND = ['--fix', '--allow-dirty', '--allow-staged'];
-const SCHEMA = ['test', '--quiet', '--features', 'saboteurs', '--lib', 'schema'];
+const SCHEMA = ['test', '--quiet', '--lib', 'schema'];
 // Checked apart from the rest, because their few lines depend on 150 crates.
 const TOOLS = ['-p', 'bindgen', '-p', 'runner'];
-const HOST = ['-p', 'dynamo-playground', '-p', 'tidy', '--all-targets', '--features', 'saboteurs'];
+const HOST = ['-p', 'dynamo-playground', '-p', 'tidy', '--all-targets'];
+// The saboteurs belong to no target of this workspace, so cargo would not find their files.
+const SABOTEURS = ['--', ...filesUnder('tests/rust/saboteurs', '.rs')];
 
 /** @returns {Promise<number>} The exit status of rustfmt and Biome, which compile nothing. */
 export async function lint() {
-  const rustfmt = await status('cargo', ['fmt', '--all', '--check']);
+  const rustfmt = await status('cargo', ['fmt', '--all', '--check', ...SABOTEURS]);
   return (await tool('biome', ['check', '--error-on-warnings', '.'])) || rustfmt;
 }
 
@@ -67,7 +69,7 @@ export async function typecheck() {
 export const FIX = [
   ['clippy', () => status('cargo', ['clippy', ...MEND, ...HOST])],
   ['clippy wasm32', () => status('cargo', ['clippy', ...MEND, ...WASM])],
-  ['rustfmt', () => status('cargo', ['fmt', '--all'])],
+  ['rustfmt', () => status('cargo', ['fmt', '--all', ...SABOTEURS])],
   ['scenario schema', () => status('cargo', SCHEMA, { env: { UPDATE_SCHEMA: '1' } })],
   ['scenario types', writeScenarioTypes],
   ['biome', () => tool('biome', ['check', '--write', '.'])],

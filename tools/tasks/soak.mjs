@@ -9,6 +9,7 @@ import { Trouble } from '../lib/trouble.mjs';
 import { ensureWasm } from '../lib/wasm.mjs';
 import { provisionBuild } from '../provision/all.mjs';
 import { mutants } from '../testing/mutants.mjs';
+import { inCopy } from '../testing/saboteurs.mjs';
 import { virtualTests } from '../testing/virtual.mjs';
 
 const SOAKS = { swarm, saboteurs, mutants, stack, ring, migration, class: classroom, lectures };
@@ -145,8 +146,8 @@ async function classroom(args) {
 
 /** Plants every fault, hunts for it with the swarm and writes `tests/rust/saboteurs/table.md`. */
 async function saboteurs(args) {
-  const tests = ['--features', 'saboteurs', '--test', 'saboteurs', ...args];
-  return status('cargo', ['test', '--profile', 'soak', ...tests], { env: { SABOTEURS: 'write' } });
+  const tests = ['--profile=soak', '--test=saboteurs', ...args];
+  return status('cargo', ...inCopy(tests, { SABOTEURS: 'write' }));
 }
 
 /** Runs 1,000 lectures under random faults, and ten rings on slow Wi-Fi. */

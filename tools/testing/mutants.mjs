@@ -30,7 +30,7 @@ async function cargoMutants(args) {
   const program = await demandCargoTool('cargo-mutants');
   const files = RUST_FILES.map((file) => `--file=${file}`);
   const excluded = ['--exclude=**/*tests.rs', '--exclude=**/tests/**'];
-  const options = ['--no-shuffle', '--features=saboteurs', '--output=target/mutants'];
+  const options = ['--no-shuffle', '--output=target/mutants'];
   const tests = ['--lib', ...RUST_TESTS].map((option) => `--cargo-arg=${option}`);
   return status(program, ['mutants', ...options, ...files, ...excluded, ...tests, ...args]);
 }

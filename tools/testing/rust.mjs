@@ -9,8 +9,6 @@ import { Trouble } from '../lib/trouble.mjs';
 import { covers, findTests, select } from './inventory.mjs';
 import { TIERS } from './tiers.mjs';
 
-/** Always with plantable faults, so that the crate is compiled once. */
-const TEST = ['test', '--features', 'saboteurs'];
 /**
  * The unit tests are a second compilation of the whole crate. Those of the quick tier are short, so
  * without optimisation they compile and run in half the time.
@@ -44,8 +42,8 @@ export function commands(files) {
   const programs = files.filter((file) => !isUnitTest(file) && !covers(TIDY, file));
   return [
     ...(files.some((file) => covers(TIDY, file)) ? [{ cargo: ['test', '-p', 'tidy'] }] : []),
-    ...(units.length > 0 ? [{ cargo: [...TEST, ...lib], filter: filterOf(units) }] : []),
-    ...(programs.length > 0 ? [{ cargo: [...TEST, ...targetsOf(programs)] }] : []),
+    ...(units.length > 0 ? [{ cargo: ['test', ...lib], filter: filterOf(units) }] : []),
+    ...(programs.length > 0 ? [{ cargo: ['test', ...targetsOf(programs)] }] : []),
   ];
 }
 
@@ -89,7 +87,7 @@ export async function rust(files, args, exec) {
   const hasTarget = args.some((arg) => /^--(lib|doc|(bin|example|test)s?)(=|$)/.test(arg));
   const isFiltered = args.includes('--') || args.some((arg) => !arg.startsWith('-'));
   let [failed, passed] = [0, 0];
-  for (const { cargo, filter = [] } of hasTarget ? [{ cargo: TEST }] : commands(files)) {
+  for (const { cargo, filter = [] } of hasTarget ? [{ cargo: ['test'] }] : commands(files)) {
     const line = [...cargo, '--no-fail-fast', ...args, ...(isFiltered ? [] : ['--', ...filter])];
     const { code, out } = await exec('cargo', line);
     failed ||= code;
@@ -104,7 +102,7 @@ export async function rust(files, args, exec) {
  * @param {Exec} exec
  */
 export async function doctests(args, exec) {
-  return (await exec('cargo', [...TEST, '--doc', ...args])).code;
+  return (await exec('cargo', ['test', '--doc', ...args])).code;
 }
 
 /**
@@ -118,15 +116,6 @@ export async function reference(files, args, exec) {
   const tests = files.map((file) => `--test=${basename(file, '.rs')}`);
   const line = ['test', '--locked', ...manifest, '--target-dir', targetFolder(), ...tests, ...args];
   return (await exec('cargo', line)).code;
-}
-
-/**
- * Runs only the tests that plant a fault and check that it is caught.
- * @param {string[]} args
- */
-export async function saboteurs(args) {
-  const units = await status('cargo', [...TEST, ...UNITS, 'planted']);
-  return units || status('cargo', [...TEST, '--test', 'saboteurs', ...args]);
 }
 
 /**

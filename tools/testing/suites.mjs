@@ -11,7 +11,8 @@ import { Trouble } from '../lib/trouble.mjs';
 import { provisionComponent } from '../provision/rust.mjs';
 import { hasDebianPackages, provisionAccess } from './access.mjs';
 import { chromium, inChromium, inFirefox } from './browser.mjs';
-import { doctests, reference, rust, saboteurs, swarm } from './rust.mjs';
+import { doctests, reference, rust, swarm } from './rust.mjs';
+import { saboteurs } from './saboteurs.mjs';
 import { virtualTests } from './virtual.mjs';
 
 /** @typedef {import('../lib/process.mjs').Exec} Exec */
@@ -54,13 +55,13 @@ export const SUITES = {
   'clippy-tools': { isBackground: true, run: (_, __, exec) => clippyTools(exec) },
   rustdoc: { isBackground: true, run: (_, __, exec) => rustdoc(exec) },
   reference: { isBackground: true, run: reference },
+  saboteurs: { isBackground: true, run: (_, args, exec) => saboteurs(args, exec) },
   engines: { needs: 'packages', run: (_, args) => engines(args, ['node', 'firefox', 'webkit']) },
   instructions: {
     precompile: (exec) => exec('cargo', ['build', '--release']),
     run: (_, args) => instructions(args),
   },
-  // In no tier: these repeat tests of other parts, or use random seeds.
-  saboteurs: { run: (_, args) => saboteurs(args) },
+  // In no tier, because it uses random seeds.
   swarm: { run: (_, args) => swarm(args) },
 };
 

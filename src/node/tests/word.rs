@@ -2,36 +2,8 @@
 //! these faults, or show them as something else, so each has a check that sees it at once.
 
 use super::*;
-use crate::base::sabotage::Fault;
 use crate::protocol::config::Limits;
 use crate::protocol::message::Durability;
-
-/// Each check with the fault that it is for.
-const CHECKS: [(Fault, fn()); 6] = [
-    (Fault::AnswerCountedTwice, an_answer_that_comes_twice_counts_once),
-    (Fault::RefusedPutKept, a_put_that_is_refused_is_on_no_disk),
-    (Fault::RepairOfOneSibling, read_repair_brings_all_siblings),
-    (Fault::ChunkNotAwaited, what_is_confirmed_to_a_giver_is_durable_before),
-    (Fault::StrangerTakesHint, a_hint_goes_home_to_a_home_alone),
-    (Fault::StandInForTwo, each_silent_home_has_a_stand_in_of_its_own),
-];
-
-#[cfg(feature = "saboteurs")]
-#[test]
-fn each_check_sees_its_planted_fault() {
-    for (fault, check) in CHECKS {
-        check();
-        let seen = crate::base::sabotage::with(Some(fault), || std::panic::catch_unwind(check));
-        assert!(seen.is_err(), "nobody notices {fault:?}");
-    }
-}
-
-#[test]
-fn no_fault_has_two_checks() {
-    for (at, (fault, _)) in CHECKS.iter().enumerate() {
-        assert!(CHECKS[..at].iter().all(|(other, _)| other != fault), "{fault:?}");
-    }
-}
 
 /// Two versions of which none has seen the other, each of another node.
 fn siblings() -> [Record; 2] {

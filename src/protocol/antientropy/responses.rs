@@ -3,7 +3,6 @@
 use super::{Bounds, Here, point_of};
 use crate::base::id::NodeId;
 use crate::base::pool::Pooled;
-use crate::base::sabotage::{Fault, is_planted};
 use crate::data::merkle::{Trees, hangs_on, record_hash};
 use crate::data::store::Records;
 use crate::protocol::message::{BranchHash, Branches, Different, Hashes, Keys};
@@ -22,9 +21,7 @@ pub fn differing(
     }
     let branches = Pooled::build(|branches: &mut Branches| {
         for &BranchHash { branch, hash } in hashes {
-            let is_hidden = is_planted(Fault::RootsTakenForEqual);
-            let is_compared = here.shares(branch.partition, from) && !is_hidden;
-            if is_compared && here.hash(trees, branch) != hash {
+            if here.shares(branch.partition, from) && here.hash(trees, branch) != hash {
                 branches.push(branch);
             }
         }

@@ -6,8 +6,7 @@
 use smallvec::SmallVec;
 
 use crate::base::id::NodeId;
-use crate::base::sabotage::{Fault, is_planted};
-use crate::data::version::{Record, Siblings};
+use crate::data::version::Record;
 use crate::protocol::coordinator::tally::{Progress, Tally};
 use crate::protocol::coordinator::write_back::WriteBack;
 use crate::protocol::message::Replica;
@@ -141,14 +140,9 @@ impl GetOp {
     /// Returns the read repairs that are due: each stale node, with the record to send it.
     #[inline]
     pub(crate) fn repairs(&self) -> impl Iterator<Item = (NodeId, Record)> {
-        let is_due =
-            |(_, record): &(_, &Record)| record.fits() && !is_planted(Fault::ReadRepairDropped);
-        self.stale().filter(is_due).map(|(node, record)| {
-            match is_planted(Fault::RepairOfOneSibling) {
-                true => (node, Siblings::record(record.versions()[0].clone())),
-                false => (node, record.clone()),
-            }
-        })
+        self.stale()
+            .filter(|(_, record)| record.fits())
+            .map(|(node, record)| (node, record.clone()))
     }
 
     /// The nodes whose answer misses something, with what to send them.

@@ -1,10 +1,8 @@
 //! Counting the answers to a put: its own write and W−1 others make a success (§4.5).
 
 use crate::base::id::NodeId;
-use crate::base::sabotage::{Fault, is_planted};
 use crate::data::version::{Record, Version};
 use crate::protocol::coordinator::tally::Tally;
-use crate::protocol::message::Replica;
 
 #[derive(Clone, Debug)]
 pub struct PutOp {
@@ -21,11 +19,4 @@ impl PutOp {
     pub fn new(tally: Tally, version: Version, record: Record, durable: Option<NodeId>) -> PutOp {
         PutOp { tally, version, record, durable }
     }
-}
-
-/// Returns the replicas to which a coordinator sends a new version.
-#[inline]
-pub(crate) fn recipients(replicas: &[Replica], own: NodeId) -> impl Iterator<Item = &Replica> {
-    let others = replicas.iter().filter(move |replica| replica.node != own);
-    others.skip(usize::from(is_planted(Fault::ReplicaSkipped)))
 }

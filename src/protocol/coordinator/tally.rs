@@ -3,7 +3,6 @@
 use smallvec::SmallVec;
 
 use crate::base::id::NodeId;
-use crate::base::sabotage::{Fault, is_planted};
 use crate::protocol::config::QuorumRule;
 use crate::protocol::message::Replica;
 
@@ -47,20 +46,8 @@ pub struct Tally {
 impl Tally {
     pub fn new(need: usize, rule: QuorumRule, replicas: &[Replica]) -> Tally {
         let asked = replicas.iter().map(|&replica| (replica, Standing::Waiting)).collect();
-        let counts_stand_ins = rule.counts_stand_ins() || is_planted(Fault::StandInCounted);
+        let counts_stand_ins = rule.counts_stand_ins();
         Tally { need, counts_stand_ins, answered: 0, is_client_told: false, asked }
-    }
-
-    #[inline]
-    pub(crate) fn of_put(w: u32, rule: QuorumRule, replicas: &[Replica]) -> Tally {
-        let fewer = u32::from(w > 1 && is_planted(Fault::WriteQuorumShort));
-        Tally::new((w - fewer) as usize, rule, replicas)
-    }
-
-    #[inline]
-    pub(crate) fn of_get(r: u32, rule: QuorumRule, replicas: &[Replica]) -> Tally {
-        let fewer = u32::from(r > 1 && is_planted(Fault::ReadQuorumShort));
-        Tally::new((r - fewer) as usize, rule, replicas)
     }
 
     pub fn need(&self) -> usize {
@@ -130,9 +117,7 @@ impl Tally {
     /// The replica that answered, with where that leaves the request; none when the node was
     /// never asked, or has answered already.
     pub fn on_answer(&mut self, node: NodeId) -> Option<(Replica, Progress)> {
-        let replica = self.turn(node, Standing::Answered, |was| {
-            was != Standing::Answered || is_planted(Fault::AnswerCountedTwice)
-        })?;
+        let replica = self.turn(node, Standing::Answered, |was| was != Standing::Answered)?;
         self.answered += usize::from(self.counts_stand_ins || replica.stands_in_for.is_none());
         if self.answered >= self.need && !self.is_client_told {
             self.is_client_told = true;

@@ -1,11 +1,15 @@
 //! Faults planted on purpose: each is caught, or `table.md` says honestly that it is not.
 //!
-//! The swarm plays seed after seed with the fault planted (`src/base/sabotage.rs`) until a check
-//! breaks that holds without it. What no seed shows must break a scenario. Who is no longer caught
-//! fails. `npm run soak -- saboteurs` writes the table.
-#![cfg(not(target_arch = "wasm32"))]
+//! The swarm runs seed after seed with the fault planted, until a check breaks that holds without
+//! it. A fault that no seed shows must break a scenario. `npm run soak -- saboteurs` writes the table.
+//!
+//! This program belongs to a copy of the crate, to which `substitutions.txt` has been applied. Run
+//! it with `npm test -- saboteurs`.
 
+#[path = "../search/asking.rs"]
+mod asking;
 mod hunt;
+mod search;
 mod table;
 
 use std::sync::Mutex;

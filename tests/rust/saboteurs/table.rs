@@ -10,7 +10,7 @@ use crate::hunt::{Caught, SEEDS_MAX};
 
 const TITLE: &str = "# Planted faults, and what catches them
 
-Written by `npm run soak -- saboteurs`. Each fault of `src/base/sabotage.rs` is planted in the
+Written by `npm run soak -- saboteurs`. Each fault of `sabotage.rs` is planted in the
 swarm's runs, seed after seed from 5 starting points, until a check breaks that holds without it.
 *Seeds needed* is the median. What no seed shows is planted in the bundled scenarios.
 
@@ -88,8 +88,9 @@ impl fmt::Display for Row {
 }
 
 impl Table {
+    /// The table of the repository, and not that of the copy which this program is built in.
     fn path() -> PathBuf {
-        PathBuf::from(env!("CARGO_MANIFEST_DIR")).join("tests/rust/saboteurs/table.md")
+        PathBuf::from(env!("SABOTEURS_TABLE"))
     }
 
     /// A row for every fault, in their order; what the file says of others is of the past.

@@ -63,12 +63,3 @@ fn pruning_does_not_change_the_number_of_delays() {
     let unpruned = search_with(&scenario, &Options { unpruned: true, ..Options::default() });
     assert_eq!((fewest(&search(&scenario)), fewest(&unpruned)), (Some(2), Some(2)));
 }
-
-#[cfg(feature = "saboteurs")]
-#[test]
-fn a_planted_reply_before_the_repair_is_acknowledged_is_found() {
-    use dynamo_playground::base::sabotage::{self, Fault};
-    let scenario = question(&format!("linearizable 3 strict r2w2 delay 4 put_via=C {BLOCKING}"));
-    let result = sabotage::with(Some(Fault::RepairNotAwaited), || search(&scenario));
-    assert_eq!(result.verdict, SearchVerdict::Found);
-}

@@ -76,18 +76,6 @@ fn pruning_agrees_with_the_unpruned_search() {
     assert!(saved > 1_000 && answers.contains(&None) && answers.contains(&Some(2)), "{answers:?}");
 }
 
-#[cfg(feature = "saboteurs")]
-#[test]
-fn planted_quorum_bugs_turn_none_into_found() {
-    use dynamo_playground::base::sabotage::{self, Fault};
-    let scenario = question("fresh 5 strict r2w2 cut 1");
-    assert_eq!(search(&scenario).verdict, SearchVerdict::None);
-    for bug in [Fault::ReadQuorumShort, Fault::WriteQuorumShort, Fault::StandInCounted] {
-        let result = sabotage::with(Some(bug), || search(&scenario));
-        assert_eq!(result.verdict, SearchVerdict::Found, "{bug:?}");
-    }
-}
-
 #[test]
 fn a_ring_that_answers_no_read_is_untested() {
     let mut scenario = question("fresh 3 strict r2w2 drop 1");

@@ -6,7 +6,6 @@ use std::path::Path;
 
 mod circles;
 mod entrance;
-mod features;
 mod layers;
 mod paths;
 mod source;
@@ -69,10 +68,4 @@ fn real_nodes_use_nothing_of_the_simulator() {
         let is_barred = |path: &String| path.starts_with("sim::");
         assert_none(paths.filter(is_barred).map(|path| format!("{start}: {path}")).collect());
     }
-}
-
-#[test]
-fn no_build_has_saboteurs_unless_it_asks_for_them() {
-    let text = std::fs::read_to_string(root().join("Cargo.toml")).expect("Cargo.toml is there");
-    assert_none(features::pulled_in(&text));
 }

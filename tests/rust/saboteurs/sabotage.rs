@@ -1,8 +1,9 @@
 //! Saboteurs: faults planted on purpose, to prove that the harness finds faults.
 //!
-//! Each is one word at the line that it breaks: `is_planted(Fault::HintForgotten)`. Without the
-//! feature `saboteurs` that is a constant `false` and leaves no trace; only tests have it. What
-//! catches which fault stands in `tests/rust/saboteurs/table.md`.
+//! This is the module `base::sabotage` of a copy of the crate. `substitutions.txt` plants each
+//! fault there, and `table.md` says what catches it.
+
+use std::cell::Cell;
 
 macro_rules! faults {
     ($($name:ident $paper:literal $does:literal)+) => {
@@ -12,7 +13,6 @@ macro_rules! faults {
             $(#[doc = concat!($does, " (", $paper, ").")] $name),+
         }
 
-        #[cfg(feature = "saboteurs")]
         impl Fault {
             /// All of them, from the ring to the disk.
             pub const ALL: &[Fault] = &[$(Fault::$name),+];
@@ -82,51 +82,30 @@ faults! {
     TornRecordAccepted "§2.3" "a journal's torn record is taken for a whole one"
 }
 
-#[cfg(all(feature = "saboteurs", target_arch = "wasm32"))]
-compile_error!("a module that people load has no saboteurs");
-
-/// Whether the fault is planted here and now. Never, without the feature `saboteurs`.
-#[cfg(not(feature = "saboteurs"))]
-#[inline(always)]
-pub const fn is_planted(_: Fault) -> bool {
-    false
+thread_local! {
+    static PLANTED: Cell<Option<Fault>> = const { Cell::new(None) };
 }
 
-/// Whether any fault is planted here and now.
-#[cfg(not(feature = "saboteurs"))]
-#[inline(always)]
-pub const fn is_any_planted() -> bool {
-    false
+/// Returns whether the named fault is planted in this thread. Without a name: whether any is.
+#[macro_export]
+macro_rules! planted {
+    () => {
+        $crate::base::sabotage::planted().is_some()
+    };
+    ($name:ident) => {
+        ($crate::base::sabotage::planted() == Some($crate::base::sabotage::Fault::$name))
+    };
 }
 
-#[cfg(feature = "saboteurs")]
-mod planted {
-    use std::cell::Cell;
-
-    use super::Fault;
-
-    thread_local! {
-        static PLANTED: Cell<Option<Fault>> = const { Cell::new(None) };
-    }
-
-    /// Whether the fault is planted in this thread.
-    pub fn is_planted(fault: Fault) -> bool {
-        PLANTED.get() == Some(fault)
-    }
-
-    /// Whether any fault is planted in this thread.
-    pub fn is_any_planted() -> bool {
-        PLANTED.get().is_some()
-    }
-
-    /// Does something with a fault planted in this thread, or with none.
-    pub fn with<T>(fault: Option<Fault>, run: impl FnOnce() -> T) -> T {
-        PLANTED.set(fault);
-        let result = run();
-        PLANTED.set(None);
-        result
-    }
+/// Returns the fault that is planted in this thread.
+pub fn planted() -> Option<Fault> {
+    PLANTED.get()
 }
 
-#[cfg(feature = "saboteurs")]
-pub use planted::{is_any_planted, is_planted, with};
+/// Runs a function with a fault planted in this thread, or with none.
+pub fn with<T>(fault: Option<Fault>, run: impl FnOnce() -> T) -> T {
+    PLANTED.set(fault);
+    let result = run();
+    PLANTED.set(None);
+    result
+}
