@@ -1,5 +1,5 @@
-//! A read (§4.5) and read repair (§5): the coordinator asks N nodes, replies after R, and then
-//! updates the replicas that were stale.
+//! A read (§4.5) and read repair (§5): the coordinator asks N nodes, replies after R responses, and
+//! then updates the replicas that were stale.
 //!
 //! ```text
 //!   client        coordinator       other replicas
@@ -9,73 +9,71 @@
 //!     │               │── Repair ────────▶│   after all responses, to stale replicas only
 //! ```
 //!
-//! The functions are in that order. `quorum` chooses the nodes and replaces one that fails,
-//! `recovery` handles a replica that has lost its disk, `not_found` a read that finds no value, and
-//! `blocking_repair` delays the reply.
-
-use smallvec::SmallVec;
+//! Each read is a state machine, [`GetOp`], which decides when to wait, ask, reply or fail. This
+//! file tells it what happens, and carries out its decisions. The functions are in the diagram's
+//! order, and those for nodes that fail come last. D32 and the like are deviations from the paper,
+//! which `docs/design/deviations.md` explains.
 
 use crate::base::blob::Key;
-use crate::base::id::{ClientId, NodeId, RequestId};
+use crate::base::id::{NodeId, PartitionId, RequestId};
 use crate::base::time::Instant;
 use crate::data::version::{Clock, Context, Record};
 use crate::node::Node;
 use crate::node::quorum::{Quorum, answer, refuse, watch_trip};
 use crate::node::recovery::prune;
 use crate::protocol::config::ReadRepair;
-use crate::protocol::coordinator::get::{GetOp, has_value};
-use crate::protocol::coordinator::table::{Kind, Running};
-use crate::protocol::coordinator::tally::{Progress, Tally};
-use crate::protocol::message::{Cause, Mechanism, Message, Notice, Origin, Outbox, Reply};
+use crate::protocol::coordinator::get::{Decision, Facts, GetOp, Phase, Stale, has_value};
+use crate::protocol::coordinator::table::{Kind, Places, Running};
+use crate::protocol::coordinator::tally::Tally;
+use crate::protocol::message::{Cause, Mechanism, Message, Notice, Origin, Outbox, Replica, Reply};
 use crate::protocol::profile::Rule;
 
-/// What a client's read asks for.
-pub(super) struct Read {
+/// What a client asks for, and until when it waits.
+pub(super) struct Get {
+    pub origin: Origin,
+    pub deadline: Instant,
     pub key: Key,
+    /// Overrides the ring's R.
     pub r: Option<u32>,
     pub trusts_fallbacks: bool,
 }
 
-impl Node {
-    /// Any node may coordinate a read (§6.4), so none is forwarded.
-    pub(super) fn on_client_get(
-        &mut self,
-        now: Instant,
-        client: ClientId,
-        request: u64,
-        read: Read,
-        out: &mut Outbox,
-    ) {
-        let origin = Origin::Client { client, request };
-        self.coordinate_get(now, (origin, now + self.config.request_timeout), read, out);
-    }
+/// A read that this node coordinates, borrowed from its table of requests.
+pub(super) struct Read<'r> {
+    pub request: RequestId,
+    pub origin: Origin,
+    pub deadline: Instant,
+    pub key: &'r Key,
+    pub partition: PartitionId,
+    /// The first N nodes of the key's preference list, whether they are up or not.
+    pub primaries: &'r mut Places,
+    pub op: &'r mut GetOp,
+}
 
-    /// Asks the first N healthy nodes of the key's preference list for their versions.
+impl Node {
+    /// Asks the first N healthy nodes of the key's preference list for their versions. Any node may
+    /// coordinate a read (§6.4), so none is forwarded.
     #[inline]
-    pub(super) fn coordinate_get(
-        &mut self,
-        now: Instant,
-        (origin, deadline): (Origin, Instant),
-        Read { key, r, trusts_fallbacks }: Read,
-        out: &mut Outbox,
-    ) {
-        let need = r.unwrap_or(self.config.r as u32);
-        if let Some(reason) = self.refusal(&key, 0, need) {
-            return refuse(origin, reason, need, 0, out);
+    pub(super) fn coordinate_get(&mut self, now: Instant, get: Get, out: &mut Outbox) {
+        let Get { origin, deadline, key, r, trusts_fallbacks } = get;
+        let r = r.unwrap_or(self.config.r as u32);
+        if let Some(reason) = self.refusal(&key, 0, r) {
+            return refuse(origin, reason, r, 0, out);
         }
         let partition = self.ring().partition_of(key.position());
-        let mut quorum = self.quorum(partition, need, self.config.quorum.counts_stand_ins());
+        let mut quorum = self.quorum(partition, r, self.config.quorum.counts_stand_ins());
+        // Both checks send the client a failure if too few nodes appear to be up.
         if !self.is_attainable(origin, &mut quorum, out) || !self.can_repair(origin, &quorum, out) {
             return;
         }
 
         let Quorum { replicas, .. } = &quorum;
-        let tally = Tally::new(need as usize, self.rule_for(partition, replicas), replicas);
-        let mut op = GetOp::new(tally);
-        op.trusts_fallbacks = trusts_fallbacks;
-        let (kind, homes) = (Kind::Get(op), self.places(partition));
+        let tally = Tally::new(r as usize, self.rule_for(partition, replicas), replicas);
+        let needs_primaries = self.config.follows(Rule::AwaitSlowReplicas);
+        let kind = Kind::Get(GetOp::new(tally, needs_primaries, trusts_fallbacks));
+        let homes = self.places(partition);
         let running = Running { origin, key: key.clone(), partition, homes, deadline, kind };
-        let sequence = self.begin(now, running, need, replicas, out);
+        let sequence = self.begin(now, running, r, replicas, out);
         self.expire_early(sequence, origin, deadline);
         let request = self.request_id(sequence);
         for replica in replicas.iter().filter(|replica| replica.node != self.id) {
@@ -83,11 +81,14 @@ impl Node {
             out.send(replica.node, Message::Fetch { request, key, stands_in_for });
         }
         if replicas.iter().any(|replica| replica.node == self.id) {
-            self.read_locally(now, sequence, &key, out);
+            self.update_read(now, request, out, |node, read, out| {
+                node.read_locally(now, read, out)
+            });
         }
     }
 
-    /// Answers a coordinator's read.
+    /// Sends a coordinator this node's versions of a key, including its hinted replicas. A fallback
+    /// node is told which replica it `stands_in_for` (§4.6).
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn on_fetch(
         &self,
@@ -97,39 +98,34 @@ impl Node {
         stands_in_for: Option<NodeId>,
         out: &mut Outbox,
     ) {
-        if self.is_wiped_replica(stands_in_for) || self.may_serve(key, stands_in_for) {
-            let siblings = self.sendable(key);
-            let response = match !has_value(&siblings) && self.may_have_lost_keys(stands_in_for) {
-                true => Message::Refilling { request, deleted: siblings },
-                false => Message::Fetched { request, siblings },
-            };
-            out.send(from, response);
-            self.flush_for_blocking_read(out);
-        } else {
-            self.say_not_home(from, request, out);
+        if !self.is_wiped_replica(stands_in_for) && !self.may_serve(key, stands_in_for) {
+            // The coordinator's view of the ring is out of date.
+            return self.say_not_home(from, request, out);
         }
-    }
-
-    /// Adds the coordinator's own answer to its read.
-    #[inline]
-    pub(super) fn read_locally(
-        &mut self,
-        now: Instant,
-        sequence: u32,
-        key: &Key,
-        out: &mut Outbox,
-    ) {
+        let siblings = self.sendable(key);
+        let response = match !has_value(&siblings) && self.may_have_lost_keys(stands_in_for) {
+            false => Message::Fetched { request, siblings },
+            // This node is refilling a lost disk, so the key may well exist (D30).
+            true => Message::Refilling { request, deleted: siblings },
+        };
+        out.send(from, response);
         self.flush_for_blocking_read(out);
-        match self.held(key) {
-            held if self.recovery.refilled_from.is_some() && !has_value(&held) => {
-                self.on_refilling(now, self.id, self.request_id(sequence), held, out);
-            }
-            None if self.postpone_not_found(sequence, self.id) => {}
-            held => self.count_fetched(now, sequence, self.id, held, out),
-        }
     }
 
-    pub(super) fn on_fetched(
+    /// Adds the coordinator's own versions to its read, like any other response.
+    #[inline]
+    fn read_locally(&mut self, now: Instant, read: &mut Read, out: &mut Outbox) {
+        self.flush_for_blocking_read(out);
+        let held = self.held(read.key);
+        let counted = match self.view().is_refilling() && !has_value(&held) {
+            false => read.op.on_versions(self.id, held),
+            true => read.op.on_refilling(self.id, held),
+        };
+        self.note_counted(now, read, counted, out);
+    }
+
+    /// Adds another node's response to its read.
+    pub(super) fn count_fetched(
         &mut self,
         now: Instant,
         from: NodeId,
@@ -137,110 +133,101 @@ impl Node {
         siblings: Option<Record>,
         out: &mut Outbox,
     ) {
-        let Some(sequence) = self.own_sequence(request) else { return };
-        if self.config.follows(Rule::TrustBusyNodes)
-            && let Some(record) = &siblings
-        {
-            self.note_response_size(now, sequence, from, record);
-        }
-        if siblings.is_some() || !self.postpone_not_found(sequence, from) {
-            self.count_fetched(now, sequence, from, siblings, out);
-        }
+        self.update_read(now, request, out, |node, read, out| {
+            let counted = read.op.on_versions(from, siblings);
+            node.note_counted(now, read, counted, out);
+        });
     }
 
-    /// Merges a replica's response, and replies to the client if it is the R-th.
-    pub(super) fn count_fetched(
-        &mut self,
-        now: Instant,
-        sequence: u32,
-        node: NodeId,
-        held: Option<Record>,
-        out: &mut Outbox,
-    ) {
-        let request = self.request_id(sequence);
-        let Some(running) = self.requests.get_mut(sequence) else { return };
-        let Kind::Get(op) = &mut running.kind else { return };
-        let Some((replica, progress)) = op.on_answer(node, held) else { return };
-        watch_trip(&self.config, &mut self.trips, replica, running.deadline, now);
-        out.notice(|| Notice::Acknowledged { request, replica });
-        if progress == Progress::Answer {
-            match op.has_value() || !self.config.follows(Rule::AwaitSlowReplicas) {
-                true => self.answer_get(now, sequence, out),
-                false => op.tally.set_client_told(false),
+    /// Carries out the read's decisions until it must wait or is over. Returns the last decision.
+    fn advance(&mut self, now: Instant, read: &mut Read, out: &mut Outbox) -> Decision {
+        loop {
+            let has_new_suspects = &|| !self.new_suspects(now, read).is_empty();
+            let facts = Facts { config: &self.config, primaries: read.primaries, has_new_suspects };
+            match read.op.decide(&facts) {
+                Decision::Reply => self.reply(now, read, out),
+                Decision::Repair => self.repair(read, out),
+                last @ (Decision::Wait | Decision::End | Decision::Restart) => return last,
+                Decision::Fail(failure) => {
+                    self.note_silent_replicas(read);
+                    self.watch_answer(now, read.origin, read.deadline, out);
+                    answer(read.origin, Reply::Failed(failure).into(), out);
+                    return Decision::End;
+                }
+                Decision::AskFallback(failed) => self.ask_fallback(now, read, failed, out),
+                Decision::AskSuccessor(failed, node) => {
+                    self.ask_successor(now, read, failed, node, out);
+                }
+                Decision::AskNewSuspects => self.ask_new_suspects(now, read, out),
+                Decision::CountEmpty(node) => {
+                    let counted = read.op.count(node, None);
+                    self.note_counted(now, read, counted, out);
+                }
+                Decision::BeginWriteBack => self.begin_write_back(read),
+                Decision::WriteBack => self.write_back(read, out),
             }
-        } else if op.write_back.is_some() {
-            self.continue_write_back(now, sequence, out);
         }
-        if self.config.safe_recovery {
-            self.count_refilling(now, sequence, out);
-        }
-        self.settle_not_found(now, sequence, out);
-        self.finish_get(sequence, out);
     }
 
-    /// Replies with the merged versions, and a context that covers them.
+    /// Replies with every version that no other supersedes. The context covers them all, so the
+    /// client's next write will supersede them (§4.4).
     #[inline]
-    pub(super) fn answer_get(&mut self, now: Instant, sequence: u32, out: &mut Outbox) {
-        let Some(running) = self.requests.get_mut(sequence) else { return };
-        let Kind::Get(op) = &mut running.kind else { return };
-        op.tally.set_client_told(true);
-        let merged = op.merged().as_ref();
-        let clock = merged.map_or_else(Clock::default, |held| held.clock());
-        let mut siblings = merged.filter(|held| !held.is_deleted()).cloned();
+    fn reply(&mut self, now: Instant, read: &mut Read, out: &mut Outbox) {
+        let result = read.op.result();
+        let clock = result.map_or_else(Clock::default, |result| result.clock());
+        // The client's next write goes to the node that responded fastest (§5).
+        let reader = read.op.responders().next();
+        let mut context = Context { key: read.key.clone(), clock, reader };
+        prune(&self.config, &mut context, result.map_or(&[], |result| result.versions()), out);
+        let mut siblings = result.filter(|result| !result.is_deleted()).cloned();
         if self.config.follows(Rule::HideTombstones) {
             siblings = siblings.map(|all| all.without_tombstones().unwrap_or(all));
         }
-        let mut context = Context { key: running.key.clone(), clock, reader: op.fastest() };
-        prune(&self.config, &mut context, merged.map_or(&[], |held| held.versions()), out);
-        let (origin, deadline) = (running.origin, running.deadline);
-        let reply = Reply::Got { siblings, context }.into();
-        if self.config.is_repair_blocking() {
-            self.begin_write_back(now, sequence, reply, out);
-        } else {
-            self.watch_answer(now, origin, deadline, out);
-            answer(origin, reply, out);
-        }
+        read.op.phase = Phase::Replied;
+        self.watch_answer(now, read.origin, read.deadline, out);
+        answer(read.origin, Reply::Got { siblings, context }.into(), out);
     }
 
-    /// Read repair (§5): once no response is awaited, sends the result to the stale primary
-    /// replicas. One that responds late is repaired then. Fallback nodes hand off their own hints.
-    pub(super) fn finish_get(&mut self, sequence: u32, out: &mut Outbox) {
-        let request = self.request_id(sequence);
-        let Some(running) = self.requests.get_mut(sequence) else { return };
-        let Kind::Get(op) = &mut running.kind else { return };
-        if op.tally.progress() != Progress::Complete || op.write_back.is_some() {
+    /// Read repair (§5): sends the merged versions to the primary replicas that were stale. Fallback
+    /// nodes are left out, because they hold a key only until they have handed it off.
+    #[inline]
+    fn repair(&mut self, read: &mut Read, out: &mut Outbox) {
+        let stale = read.op.take_stale();
+        let Some(merged) = read.op.merged() else { return };
+        if !merged.fits() {
+            // No message could carry it, so the key is reported to the operator instead.
+            if self.is_home_of(read.key) {
+                self.note_refusal(read.key);
+            }
             return;
         }
-        let (key, partition) = (running.key.clone(), running.partition);
-        let ring = self.membership.view().ring();
-        let is_due = |&(node, _): &_| {
-            self.config.read_repair != ReadRepair::Off && ring.is_home(partition, node)
-        };
-        let stale: SmallVec<(NodeId, Record), 4> = op.repairs().filter(is_due).collect();
-        let cause = Cause::own(Mechanism::ReadRepair, request);
-        for &(node, _) in &stale {
-            out.hands_on(&key, node, Cause { peer: op.source_for(node), ..cause });
-        }
-        let is_oversized = op.merged().as_ref().is_some_and(|merged| !merged.fits());
-        match op.tally.is_unanimous() {
-            true => self.requests.end(sequence),
-            false => op.on_repaired(),
-        }
-        // No message could carry such a repair, so no replica gets to refuse it.
-        if is_oversized && self.is_home_of(&key) {
-            self.note_refusal(&key);
-        }
-        for (node, siblings) in stale {
-            out.notice(|| Notice::ReadRepair { request, key: key.clone(), node });
-            if node == self.id {
-                self.store_own(&key, &siblings, &cause, out);
-            } else {
-                out.send(node, Message::Repair { request, key: key.clone(), siblings });
+        let is_on = self.config.read_repair != ReadRepair::Off;
+        for &stale in &stale {
+            if is_on && self.ring().is_home(read.partition, stale.node) {
+                self.send_repair(read, stale, merged, out);
             }
         }
     }
 
-    /// Stores a read repair. The acknowledgement of a blocking one promises a durable copy.
+    /// Repairs one replica. Returns true if that is the coordinator itself, and now has the record.
+    pub(super) fn send_repair(
+        &mut self,
+        &Read { request, key, .. }: &Read,
+        Stale { node, source }: Stale,
+        record: &Record,
+        out: &mut Outbox,
+    ) -> bool {
+        let cause = Cause::own(Mechanism::ReadRepair, request);
+        out.hands_on(key, node, Cause { peer: source, ..cause });
+        out.notice(|| Notice::ReadRepair { request, key: key.clone(), node });
+        if node == self.id {
+            return self.store_own(key, record, &cause, out);
+        }
+        out.send(node, Message::Repair { request, key: key.clone(), siblings: record.clone() });
+        false
+    }
+
+    /// Stores a read repair.
     pub(super) fn on_repair(
         &mut self,
         from: NodeId,
@@ -249,8 +236,119 @@ impl Node {
         out: &mut Outbox,
     ) {
         let cause = Cause::message(Mechanism::ReadRepair, request, from);
-        if self.store_repair(key, record, &cause, out) || !self.config.is_repair_blocking() {
-            out.send(from, Message::Repaired { request });
+        let is_stored = self.is_home_of(key) && self.store_own(key, record, &cause, out);
+        self.acknowledge_repair(from, request, is_stored, out);
+    }
+
+    /// Adds the response of a replica that is refilling a lost disk, and has at most tombstones (D30).
+    pub(super) fn on_refilling(
+        &mut self,
+        now: Instant,
+        from: NodeId,
+        request: RequestId,
+        deleted: Option<Record>,
+        out: &mut Outbox,
+    ) {
+        self.update_read(now, request, out, |node, read, out| {
+            let counted = read.op.on_refilling(from, deleted);
+            node.note_counted(now, read, counted, out);
+        });
+    }
+
+    /// Asks the next healthy node of the preference list in place of one that has failed (§4.6).
+    #[cold]
+    fn ask_fallback(&mut self, now: Instant, read: &mut Read, failed: Replica, out: &mut Outbox) {
+        let uses_fallbacks = self.config.quorum.counts_stand_ins();
+        let is_asked = |node| read.op.tally.is_asked(node);
+        let primaries = Some(&**read.primaries);
+        match self.next_healthy(read.partition, primaries, uses_fallbacks, failed, &is_asked) {
+            Some(next) => self.fetch_instead(now, read, failed, next, out),
+            None => read.op.on_replaced(None),
         }
+    }
+
+    /// Asks the node that has become a primary replica in place of a former one (§4.9).
+    #[cold]
+    fn ask_successor(
+        &mut self,
+        now: Instant,
+        read: &mut Read,
+        former: Replica,
+        node: NodeId,
+        out: &mut Outbox,
+    ) {
+        let slot = read.primaries.iter_mut().find(|slot| **slot == Some(former.node));
+        *slot.expect("only a primary replica has a successor") = Some(node);
+        self.fetch_instead(now, read, former, Replica { node, stands_in_for: None }, out);
+    }
+
+    fn fetch_instead(
+        &mut self,
+        now: Instant,
+        read: &mut Read,
+        failed: Replica,
+        next: Replica,
+        out: &mut Outbox,
+    ) {
+        let request = read.request;
+        out.notice(|| Notice::Replaced { request, silent: failed.node, by: next });
+        read.op.on_replaced(Some(next));
+        if next.node == self.id {
+            return self.read_locally(now, read, out);
+        }
+        self.requests.wait_for(request.sequence, next.node, now + self.patience(next.node));
+        let stands_in_for = self.asked_as(read.partition, &next);
+        out.send(next.node, Message::Fetch { request, key: read.key.clone(), stands_in_for });
+    }
+
+    /// Measures the round trip of a response that counts, and reports it to observers.
+    #[inline]
+    fn note_counted(&mut self, now: Instant, read: &Read, node: Option<Replica>, out: &mut Outbox) {
+        if let Some(replica) = node {
+            watch_trip(&self.config, &mut self.trips, replica, read.deadline, now);
+            out.notice(|| Notice::Acknowledged { request: read.request, replica });
+        }
+    }
+
+    /// Looks a read up, lets `update` record what has happened to it, and advances it. Returns false
+    /// if the request is not a read that this node still coordinates.
+    #[inline]
+    pub(super) fn update_read(
+        &mut self,
+        now: Instant,
+        request: RequestId,
+        out: &mut Outbox,
+        update: impl FnOnce(&mut Node, &mut Read, &mut Outbox),
+    ) -> bool {
+        let Some(sequence) = self.own_sequence(request) else { return false };
+        // The running requests are lent out, so that the node and the read can both be changed.
+        let mut lent = self.requests.lend();
+        let Some(&mut Running {
+            origin,
+            deadline,
+            ref key,
+            partition,
+            homes: ref mut primaries,
+            kind: Kind::Get(ref mut op),
+        }) = lent.get_mut(lent.number_of(sequence))
+        else {
+            self.requests.take_back(lent);
+            return false;
+        };
+        let mut read = Read { request, origin, deadline, key, partition, primaries, op };
+        update(self, &mut read, out);
+        let last = self.advance(now, &mut read, out);
+        let again = (last == Decision::Restart).then(|| {
+            let r = Some(op.tally.need() as u32);
+            Get { origin, deadline, key: key.clone(), r, trusts_fallbacks: op.trusts_fallbacks }
+        });
+        self.requests.take_back(lent);
+        if last != Decision::Wait {
+            self.requests.end(sequence);
+        }
+        if let Some(get) = again {
+            self.coordinate_get(now, get, out);
+        }
+        true
     }
 }

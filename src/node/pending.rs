@@ -7,7 +7,6 @@
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, PartitionId};
 use crate::base::time::Instant;
-use crate::node::get::Read;
 use crate::node::{Node, NodeView};
 use crate::protocol::config::QuorumRule;
 use crate::protocol::coordinator::quorum::Replicas;
@@ -63,7 +62,7 @@ impl Node {
         }
     }
 
-    /// Continues a request with pending replicas after one of its nodes has sent a newer view.
+    /// Continues a put with pending replicas after one of its nodes has sent a newer view.
     pub(super) fn on_pending_outdated(
         &mut self,
         now: Instant,
@@ -71,28 +70,18 @@ impl Node {
         refused: Replica,
         out: &mut Outbox,
     ) {
-        let Some(running) = self.requests.get_mut(sequence) else { return };
-        match &mut running.kind {
-            // A node that is a replica now may have answered before it had the data, so start over.
-            Kind::Get(op) => {
-                let (client, key) = ((running.origin, running.deadline), running.key.clone());
-                let r = Some(op.tally.need() as u32);
-                let read = Read { key, r, trusts_fallbacks: op.trusts_fallbacks };
-                self.requests.end(sequence);
-                self.coordinate_get(now, client, read, out);
-            }
-            // The copy of a pending replica that the new view does not list will be passed on, so
-            // a later read need not meet it.
-            Kind::Put(op) => {
-                let (ring, partition) = (self.membership.view().ring(), running.partition);
-                let asked: Replicas = op.tally.asked().collect();
-                let unlisted = asked.iter().filter(|one| !ring.concerns(partition, one.node));
-                let withdrawn = unlisted.filter_map(|one| op.tally.withdraw(one.node));
-                let failed: Replicas = std::iter::once(refused).chain(withdrawn).collect();
-                failed.into_iter().for_each(|one| self.ask_next_listed(now, sequence, one, out));
-            }
-            Kind::Forward(_) => {}
-        }
+        let Some(Running { kind: Kind::Put(op), partition, .. }) = self.requests.get_mut(sequence)
+        else {
+            return;
+        };
+        // The copy of a pending replica that the new view does not list will be passed on, so a
+        // later read need not meet it.
+        let ring = self.membership.view().ring();
+        let asked: Replicas = op.tally.asked().collect();
+        let unlisted = asked.iter().filter(|one| !ring.concerns(*partition, one.node));
+        let withdrawn = unlisted.filter_map(|one| op.tally.withdraw(one.node));
+        let failed: Replicas = std::iter::once(refused).chain(withdrawn).collect();
+        failed.into_iter().for_each(|one| self.ask_next_listed(now, sequence, one, out));
     }
 
     /// Sends a put to the first current or pending replica that has not been asked yet.
@@ -107,16 +96,6 @@ impl Node {
             self.ask_instead(now, sequence, failed, Replica { node, stands_in_for: None }, out);
         }
     }
-}
-
-/// Returns whether a request began with fewer current replicas than its quorum, and still runs.
-pub(super) fn began_with_pending(running: &Running) -> bool {
-    let tally = match &running.kind {
-        Kind::Put(op) => &op.tally,
-        Kind::Get(op) => &op.tally,
-        Kind::Forward(_) => return false,
-    };
-    !tally.is_client_told() && running.homes.iter().flatten().count() < tally.need()
 }
 
 impl NodeView<'_> {

@@ -22,7 +22,7 @@ use crate::node::quorum::{Quorum, answer, refuse, watch_trip};
 use crate::node::recovery::prune;
 use crate::protocol::coordinator::put::PutOp;
 use crate::protocol::coordinator::table::{Kind, PutMemory, Running};
-use crate::protocol::coordinator::tally::{Progress, Tally};
+use crate::protocol::coordinator::tally::Tally;
 use crate::protocol::message::{
     Cause, Durability, Failure, FailureReason, Mechanism, Message, Notice, Origin, Outbox, Put,
     Reply,
@@ -165,11 +165,12 @@ impl Node {
         let request = self.request_id(sequence);
         let Some(running) = self.requests.get_mut(sequence) else { return };
         let Kind::Put(op) = &mut running.kind else { return };
-        let Some((replica, progress)) = op.tally.on_answer(node) else { return };
+        let had_quorum = op.tally.has_quorum();
+        let Some(replica) = op.tally.on_answer(node) else { return };
         watch_trip(&self.config, &mut self.trips, replica, running.deadline, now);
         out.notice(|| Notice::Acknowledged { request, replica });
         let is_unanimous = op.tally.is_unanimous();
-        if progress == Progress::Answer {
+        if op.tally.has_quorum() && !had_quorum {
             let (version, coordinator) = (op.version.clone(), self.id);
             let (key, clock) = (running.key.clone(), version.clock.clone());
             let mut context = Context { key, clock, reader: Some(coordinator) };
@@ -190,7 +191,7 @@ impl Node {
     pub(super) fn fail_if_short(&mut self, now: Instant, sequence: u32, out: &mut Outbox) {
         let Some(running) = self.requests.get_mut(sequence) else { return };
         let Kind::Put(PutOp { tally, .. }) = &running.kind else { return };
-        if tally.is_client_told() || tally.may_get_answer() {
+        if tally.has_quorum() || tally.may_get_answer() {
             return;
         }
         let (needed, reached) = (tally.need() as u32, tally.answered() as u32);

@@ -17,11 +17,11 @@ use crate::base::pool::Pooled;
 use crate::base::time::{Instant, Span};
 use crate::data::view::View;
 use crate::node::Node;
-use crate::node::pending::began_with_pending;
 use crate::node::put::Errand;
 use crate::protocol::config::{Config, FORWARD_HOPS_MAX};
 use crate::protocol::coordinator::quorum::{Replicas, countable, first_healthy, replacement};
 use crate::protocol::coordinator::table::{Kind, Places, Running};
+use crate::protocol::coordinator::tally::Tally;
 use crate::protocol::message::{
     Asks, Cause, ClientReply, Detail, Durability, Failure, FailureReason, Mechanism, Message,
     Notice, Origin, Outbox, Replica, Reply, Unanswered,
@@ -29,8 +29,8 @@ use crate::protocol::message::{
 use crate::protocol::profile::Rule;
 use crate::protocol::trips::Trips;
 
-/// For each of its N copies a put asks so many nodes at most. Where all are too busy, each stand-in
-/// would else call for another, and the put would go through the whole ring.
+/// A put asks at most this many nodes for each of its N copies. If all nodes were busy, each
+/// fallback node would otherwise call for another, until the put had gone round the whole ring.
 const ASKED_PER_COPY: usize = 4;
 
 /// The nodes that a request is sent to at first, and how many responses it needs.
@@ -42,7 +42,7 @@ pub(super) struct Quorum {
 }
 
 impl Node {
-    /// What speaks against even beginning; nothing has been written.
+    /// Returns why a request must be rejected before it begins, if it must.
     pub(super) fn refusal(&self, key: &Key, size: usize, need: u32) -> Option<FailureReason> {
         let limits = &self.config.limits;
         if self.membership.own_row().is_none() {
@@ -85,7 +85,7 @@ impl Node {
         true
     }
 
-    /// Who keeps each of a partition's N places now.
+    /// Returns the N slots of a partition, each with its primary replica.
     #[cfg_attr(not(target_arch = "wasm32"), inline(always))]
     pub(super) fn places(&self, partition: PartitionId) -> Places {
         self.membership.view().places(partition).iter().map(|home| home.node).collect()
@@ -115,7 +115,7 @@ impl Node {
         sequence
     }
 
-    /// How long a node that is asked has before another is asked in its place.
+    /// Returns the replica timeout: how long a node may take before another is asked instead.
     pub(super) fn patience(&self, node: NodeId) -> Span {
         let Config { replica_timeout, request_timeout, .. } = *self.config;
         if !self.config.follows(Rule::AdaptTimeouts) {
@@ -124,28 +124,145 @@ impl Node {
         self.trips.patience(node, replica_timeout, Span(request_timeout.0 / 2))
     }
 
-    /// The node asked under this number has not answered in time.
+    /// Handles a node that has missed its replica timeout.
     pub(super) fn on_replica_silent(
         &mut self,
         now: Instant,
         sequence: u32,
-        node: NodeId,
+        silent: NodeId,
+        out: &mut Outbox,
+    ) {
+        let request = self.request_id(sequence);
+        let report = |node: &mut Node, out: &mut Outbox| {
+            out.detail(|| Detail::TimedOut { request, node: silent });
+            node.on_silence(now, silent, Unanswered::Request(request), out);
+        };
+        let is_read = self.update_read(now, request, out, |node, read, out| {
+            if read.op.on_silence(silent) {
+                report(node, out);
+            }
+        });
+        if is_read {
+            return;
+        }
+        let failed = match self.requests.get_mut(sequence).map(|running| &mut running.kind) {
+            Some(Kind::Put(op)) => op.tally.on_deadline(silent),
+            Some(Kind::Forward(forwarding)) => {
+                let is_awaited = !forwarding.is_taken && forwarding.tried.last() == Some(&silent);
+                is_awaited.then_some(Replica { node: silent, stands_in_for: None })
+            }
+            Some(Kind::Get(_)) | None => None,
+        };
+        if let Some(failed) = failed {
+            report(self, out);
+            self.replace(now, sequence, failed, out);
+        }
+    }
+
+    /// Sends a put to the next healthy node, in place of one that was silent or has refused it. That
+    /// also happens after the client has its reply, so that there are N copies in the end.
+    pub(super) fn replace(
+        &mut self,
+        now: Instant,
+        sequence: u32,
+        failed: Replica,
         out: &mut Outbox,
     ) {
         let Some(running) = self.requests.get_mut(sequence) else { return };
-        let failed = match &mut running.kind {
-            Kind::Put(op) => op.tally.on_deadline(node),
-            Kind::Get(op) => op.tally.on_deadline(node),
-            Kind::Forward(forwarding) => {
-                let is_silent = !forwarding.is_taken && forwarding.tried.last() == Some(&node);
-                is_silent.then_some(Replica { node, stands_in_for: None })
+        let (asked, primaries): (Vec<NodeId>, _) = match &running.kind {
+            Kind::Put(op) if op.tally.asked().count() < ASKED_PER_COPY * self.config.n => {
+                // A replica that has a fallback node counts as asked: its copy and that node's
+                // hinted replica will be one copy in the end, and must not count twice.
+                let taken = |replica: Replica| [Some(replica.node), replica.stands_in_for];
+                (op.tally.asked().flat_map(taken).flatten().collect(), Some(running.homes.clone()))
             }
+            Kind::Forward(forwarding) => (forwarding.tried.to_vec(), None),
+            Kind::Put(_) | Kind::Get(_) => return,
         };
-        if let Some(failed) = failed {
-            out.detail(|| Detail::TimedOut { request: self.request_id(sequence), node });
-            self.on_silence(now, node, Unanswered::Request(self.request_id(sequence)), out);
-            self.replace(now, sequence, failed, out);
+        let (partition, primaries) = (running.partition, primaries.as_deref());
+        let uses_fallbacks = self.config.quorum.puts_to_stand_ins();
+        let is_asked = |node| asked.contains(&node);
+        if let Some(next) =
+            self.next_healthy(partition, primaries, uses_fallbacks, failed, &is_asked)
+        {
+            self.ask_instead(now, sequence, failed, next, out);
         }
+    }
+
+    /// Returns the first node of the preference list that is neither suspected nor asked already.
+    /// `primaries` are the primary replicas that the request began with.
+    pub(super) fn next_healthy(
+        &self,
+        partition: PartitionId,
+        primaries: Option<&[Option<NodeId>]>,
+        uses_fallbacks: bool,
+        failed: Replica,
+        is_asked: &dyn Fn(NodeId) -> bool,
+    ) -> Option<Replica> {
+        let ring = self.ring();
+        // A new replica has taken over a slot for which another node may have responded already.
+        let is_new = |node| {
+            ring.is_home(partition, node) && primaries.is_some_and(|old| !old.contains(&Some(node)))
+        };
+        let is_ruled_out = |node| is_asked(node) || self.is_suspected(node) || is_new(node);
+        replacement(ring, partition, uses_fallbacks, failed, is_ruled_out)
+    }
+
+    /// Sends a put to `next`, in place of a node that has failed.
+    pub(super) fn ask_instead(
+        &mut self,
+        now: Instant,
+        sequence: u32,
+        failed: Replica,
+        next: Replica,
+        out: &mut Outbox,
+    ) {
+        let request = self.request_id(sequence);
+        out.notice(|| Notice::Replaced { request, silent: failed.node, by: next });
+        let Some(running) = self.requests.get_mut(sequence) else { return };
+        let (origin, deadline, partition) = (running.origin, running.deadline, running.partition);
+        let message = match &mut running.kind {
+            Kind::Put(op) => {
+                op.tally.ask(next);
+                // The duty to write durably passes on with the copy (§6.1).
+                if op.durable == Some(failed.node) {
+                    op.durable = Some(next.node);
+                }
+                let (key, siblings) = (running.key.clone(), op.record.clone());
+                let is_durable = op.durable == Some(next.node);
+                let cause = Cause::own(Mechanism::Write, request);
+                if next.node == self.id {
+                    if is_durable {
+                        out.durability = Durability::Everything;
+                    }
+                    if self.store_as(&key, &siblings, next.stands_in_for, &cause, out) {
+                        self.count_stored(now, sequence, self.id, out);
+                    } else if self.extended_deadline(origin).is_some() {
+                        let reason = self.want_of_room(&key, &siblings);
+                        self.on_store_refused(now, sequence, self.id, reason, out);
+                    }
+                    return;
+                }
+                out.hands_on(&key, next.node, cause);
+                let stands_in_for = self.asked_as(partition, &next);
+                Message::Store { request, key, siblings, stands_in_for, is_durable }
+            }
+            Kind::Forward(forwarding) if next.node == self.id => {
+                let put = forwarding.put.clone();
+                self.requests.end(sequence);
+                self.requests.forget(&origin);
+                // The client has waited since the put arrived, so its deadline stays.
+                let errand = Errand { origin, hops: FORWARD_HOPS_MAX, deadline };
+                return self.take_back(now, errand, put, out);
+            }
+            Kind::Forward(forwarding) => {
+                forwarding.tried.push(next.node);
+                Message::Forward { request, put: forwarding.put.clone(), hops: forwarding.hops }
+            }
+            Kind::Get(_) => return,
+        };
+        self.requests.wait_for(sequence, next.node, now + self.patience(next.node));
+        out.send(next.node, message);
     }
 
     /// A replica has no room for a put. If all nodes have refused, the put fails definitely.
@@ -183,8 +300,8 @@ impl Node {
         self.answer_put(now, asked, Reply::Failed(failure).into(), out);
     }
 
-    /// A node asked as a home is none, by a view that is learned from it. Its place was passed on:
-    /// the successor is asked for the same place, or, where there is none, the next node.
+    /// Handles a node that is no longer a replica of the key, and has sent its view of the ring.
+    /// Its successor is asked instead, or else the next healthy node.
     pub(super) fn on_not_home(
         &mut self,
         now: Instant,
@@ -198,187 +315,47 @@ impl Node {
         if mine.digest() != view.digest() && mine.is_alike(view) {
             out.send(from, Message::View { view: mine.clone(), asks: Asks::Nothing });
         }
-        let Some(sequence) = self.own_sequence(request) else { return };
-        let Some(running) = self.requests.get_mut(sequence) else { return };
-        let refused = match &mut running.kind {
-            Kind::Put(op) => op.tally.on_refusal(from),
-            Kind::Get(op) => op.tally.on_refusal(from),
-            Kind::Forward(_) => None,
+        let successor = |partition, primaries: &Places, tally: &Tally| {
+            let slot = primaries.iter().position(|&node| node == Some(from))?;
+            let node = mine.places(partition).get(slot)?.node?;
+            (!tally.is_asked(node)).then_some((slot, node))
         };
-        let Some(refused) = refused else { return };
-        if began_with_pending(running) {
-            return self.on_pending_outdated(now, sequence, refused, out);
-        }
-        let place = running.homes.iter().position(|&home| home == Some(from));
-        let next = place.and_then(|at| Some((at, mine.places(running.partition).get(at)?.node?)));
-        let is_asked = |node| match &running.kind {
-            Kind::Put(op) => op.tally.is_asked(node),
-            Kind::Get(op) => op.tally.is_asked(node),
-            Kind::Forward(_) => true,
-        };
-        match next {
-            Some((at, node)) if !is_asked(node) => {
-                running.homes[at] = Some(node);
-                let next = Replica { node, stands_in_for: None };
-                self.ask_instead(now, sequence, refused, next, out);
-            }
-            _ => self.replace(now, sequence, refused, out),
-        }
-        self.settle_not_found(now, sequence, out);
-    }
-
-    /// Finds the next node in place of one that is silent or refused; also after the client was
-    /// answered, so that N copies come to be. A get that has its R needs nobody more.
-    pub(super) fn replace(
-        &mut self,
-        now: Instant,
-        sequence: u32,
-        failed: Replica,
-        out: &mut Outbox,
-    ) {
-        let Some(running) = self.requests.get_mut(sequence) else { return };
-        let partition = running.partition;
-        if let Kind::Get(op) = &running.kind
-            && op.tally.is_client_told()
-        {
-            return self.finish_get(sequence, out);
-        }
-        if let Kind::Put(op) = &running.kind
-            && op.tally.asked().count() >= ASKED_PER_COPY * self.config.n
-        {
+        let is_read = self.update_read(now, request, out, |_, read, _| {
+            let next = successor(read.partition, read.primaries, &read.op.tally);
+            read.op.on_not_replica(from, next.map(|(_, node)| node));
+        });
+        let Some(sequence) = self.own_sequence(request).filter(|_| !is_read) else { return };
+        let Some(Running { kind: Kind::Put(op), homes, partition, .. }) =
+            self.requests.get_mut(sequence)
+        else {
             return;
-        }
-        let asked: Vec<NodeId> = match &running.kind {
-            // Nor a home that is stood in for already: its copy and its hint are one copy in the
-            // end, so two answers would stand for one owner.
-            Kind::Put(op) => {
-                let taken = |replica: Replica| [Some(replica.node), replica.stands_in_for];
-                op.tally.asked().flat_map(taken).flatten().collect()
-            }
-            Kind::Get(op) => op.tally.asked().map(|replica| replica.node).collect(),
-            Kind::Forward(forwarding) => forwarding.tried.iter().copied().collect(),
         };
-        let has_stand_ins = match running.kind {
-            Kind::Get(_) => self.config.quorum.counts_stand_ins(),
-            Kind::Put(_) | Kind::Forward(_) => self.config.quorum.puts_to_stand_ins(),
-        };
-        let ring = self.membership.view().ring();
-        // Who became a home since this request began keeps a place that another may have answered
-        // for already.
-        let homes = running.homes.clone();
-        let is_placed = !matches!(running.kind, Kind::Forward(_));
-        let is_late =
-            |node| is_placed && ring.is_home(partition, node) && !homes.contains(&Some(node));
-        let is_ruled_out = |node| asked.contains(&node) || self.is_suspected(node) || is_late(node);
-        if let Some(next) = replacement(ring, partition, has_stand_ins, failed, is_ruled_out) {
-            self.ask_instead(now, sequence, failed, next, out);
+        let Some(refused) = op.tally.on_refusal(from) else { return };
+        if !op.tally.has_quorum() && homes.iter().flatten().count() < op.tally.need() {
+            self.on_pending_outdated(now, sequence, refused, out);
+        } else if let Some((slot, node)) = successor(*partition, homes, &op.tally) {
+            homes[slot] = Some(node);
+            self.ask_instead(now, sequence, refused, Replica { node, stands_in_for: None }, out);
+        } else {
+            self.replace(now, sequence, refused, out);
         }
     }
 
-    /// Asks the next node in place of one that failed.
-    pub(super) fn ask_instead(
-        &mut self,
-        now: Instant,
-        sequence: u32,
-        failed: Replica,
-        next: Replica,
-        out: &mut Outbox,
-    ) {
-        let request = self.request_id(sequence);
-        out.notice(|| Notice::Replaced { request, silent: failed.node, by: next });
-        let Some(running) = self.requests.get_mut(sequence) else { return };
-        // Who is asked in place of the one whose copy must be durable must have it durably.
-        if let Kind::Put(op) = &mut running.kind
-            && op.durable == Some(failed.node)
-        {
-            op.durable = Some(next.node);
-        }
-        if next.node == self.id {
-            return self.take_over(now, sequence, next, out);
-        }
-        let (key, partition) = (running.key.clone(), running.partition);
-        let stands_in_for = self.asked_as(partition, &next);
-        let Some(running) = self.requests.get_mut(sequence) else { return };
-        let message = match &mut running.kind {
-            Kind::Put(op) => {
-                op.tally.ask(next);
-                let siblings = op.record.clone();
-                let is_durable = op.durable == Some(next.node);
-                out.hands_on(&key, next.node, Cause::own(Mechanism::Write, request));
-                Message::Store { request, key, siblings, stands_in_for, is_durable }
-            }
-            Kind::Get(op) => {
-                op.tally.ask(next);
-                Message::Fetch { request, key, stands_in_for }
-            }
-            Kind::Forward(forwarding) => {
-                forwarding.tried.push(next.node);
-                Message::Forward { request, put: forwarding.put.clone(), hops: forwarding.hops }
-            }
-        };
-        self.requests.wait_for(sequence, next.node, now + self.patience(next.node));
-        out.send(next.node, message);
-    }
-
-    /// The next node on the list is this one.
-    fn take_over(&mut self, now: Instant, sequence: u32, own: Replica, out: &mut Outbox) {
-        let Some(running) = self.requests.get_mut(sequence) else { return };
-        let (origin, key) = (running.origin, running.key.clone());
-        match &mut running.kind {
-            Kind::Put(op) => {
-                op.tally.ask(own);
-                if op.durable == Some(own.node) {
-                    out.durability = Durability::Everything;
-                }
-                let record = op.record.clone();
-                let cause = Cause::own(Mechanism::Write, self.request_id(sequence));
-                if self.store_as(&key, &record, own.stands_in_for, &cause, out) {
-                    self.count_stored(now, sequence, self.id, out);
-                } else if self.extended_deadline(origin).is_some() {
-                    let reason = self.want_of_room(&key, &record);
-                    self.on_store_refused(now, sequence, self.id, reason, out);
-                }
-            }
-            Kind::Get(op) => {
-                op.tally.ask(own);
-                self.read_locally(now, sequence, &key, out);
-            }
-            Kind::Forward(forwarding) => {
-                // Its asker has waited since it began: the time bound stays that of the beginning.
-                let (put, deadline) = (forwarding.put.clone(), running.deadline);
-                self.requests.end(sequence);
-                self.requests.forget(&origin);
-                let errand = Errand { origin, hops: FORWARD_HOPS_MAX, deadline };
-                self.take_back(now, errand, put, out);
-            }
-        }
-    }
-
-    /// The time bound of a request has come: whoever still waits is answered, whatever has come.
+    /// Ends a request at its timeout. A put fails unless its client has had a reply.
     pub(super) fn on_request_over(&mut self, now: Instant, sequence: u32, out: &mut Outbox) {
-        self.settle_not_found(now, sequence, out);
-        if self.prolong(now, sequence) {
+        let request = self.request_id(sequence);
+        if self.prolong(now, sequence)
+            || self.update_read(now, request, out, |_, read, _| read.op.on_timeout())
+        {
             return;
         }
-        self.settle_not_found_at_timeout(now, sequence, out);
         let Some(running) = self.requests.take(sequence) else { return };
         let (needed, reached) = match &running.kind {
-            Kind::Put(op) if op.tally.is_client_told() => return,
-            Kind::Get(op) if op.tally.is_client_told() && op.write_back.is_none() => return,
-            Kind::Put(op) => (op.tally.need(), op.tally.answered()),
-            Kind::Get(op) => {
-                let (need, answered) = match &op.write_back {
-                    None => (op.tally.need(), op.tally.answered()),
-                    Some(repair) => (repair.needed(), repair.needed() - repair.missing()),
-                };
-                let (need, answered) = (need as u32, answered as u32);
-                self.note_silent_replicas(running.origin, op);
-                self.watch_answer(now, running.origin, running.deadline, out);
-                return refuse(running.origin, FailureReason::Timeout, need, answered, out);
-            }
+            Kind::Put(op) if !op.tally.has_quorum() => (op.tally.need(), op.tally.answered()),
             Kind::Forward(forwarding) => {
                 (forwarding.put.w.map_or(self.config.w, |w| w as usize), 0)
             }
+            Kind::Put(_) | Kind::Get(_) => return,
         };
         let (needed, reached) = (needed as u32, reached as u32);
         let failure = Failure { reason: FailureReason::Timeout, needed, reached };
@@ -387,7 +364,7 @@ impl Node {
     }
 }
 
-/// A stand-in was asked later than the homes: its time says nothing.
+/// Measures a replica's round trip. A fallback node was asked later, so its time says nothing.
 #[inline]
 pub(super) fn watch_trip(
     config: &Config,
@@ -401,6 +378,7 @@ pub(super) fn watch_trip(
     }
 }
 
+/// Replies with a failure.
 pub(super) fn refuse(
     origin: Origin,
     reason: FailureReason,

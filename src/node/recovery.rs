@@ -3,14 +3,13 @@
 
 use std::rc::Rc;
 
-use crate::base::id::{NodeId, RequestId};
+use crate::base::id::NodeId;
 use crate::base::time::{Instant, WallTime};
-use crate::data::version::{Clock, Context, Record, Version, Versioning};
+use crate::data::version::{Clock, Context, Version, Versioning};
 use crate::data::view::View;
 use crate::node::{Node, new_actor};
 use crate::protocol::antientropy::Here;
 use crate::protocol::config::Config;
-use crate::protocol::coordinator::table::{Kind, Running};
 use crate::protocol::message::{Asks, Message, Notice, Outbox, Write};
 
 /// What a node knows about the loss of its storage.
@@ -164,43 +163,6 @@ impl Node {
     pub(super) fn may_have_lost_keys(&self, stands_in_for: Option<NodeId>) -> bool {
         let is_replica = stands_in_for.is_none_or(|absent| absent == self.id);
         is_replica && self.recovery.refilled_from.is_some() || self.is_wiped_replica(stands_in_for)
-    }
-
-    /// Sets aside the empty answer of a refilling replica. No fallback node is asked in its place,
-    /// because that would not have the key either. Tombstones count at once, because they may
-    /// supersede what another replica has.
-    pub(super) fn on_refilling(
-        &mut self,
-        now: Instant,
-        from: NodeId,
-        request: RequestId,
-        deleted: Option<Record>,
-        out: &mut Outbox,
-    ) {
-        let Some(sequence) = self.own_sequence(request) else { return };
-        let Some(Running { kind: Kind::Get(op), .. }) = self.requests.get_mut(sequence) else {
-            return;
-        };
-        if !op.refilling.contains(&from) {
-            op.refilling.push(from);
-        }
-        if deleted.is_some() {
-            self.count_fetched(now, sequence, from, deleted, out);
-        } else if op.tally.on_refilling(from) {
-            self.count_refilling(now, sequence, out);
-            self.settle_not_found(now, sequence, out);
-        }
-    }
-
-    /// Counts an answer that was set aside once it cannot cause a false "not found": another
-    /// replica has a value, or all replicas have responded.
-    pub(super) fn count_refilling(&mut self, now: Instant, sequence: u32, out: &mut Outbox) {
-        if let Some(Running { kind: Kind::Get(op), homes, .. }) = self.requests.get_mut(sequence)
-            && let Some(node) = op.tally.refilling()
-            && (op.has_value() || homes.iter().flatten().all(|&home| op.tally.has_responded(home)))
-        {
-            self.count_fetched(now, sequence, node, None, out);
-        }
     }
 }
 

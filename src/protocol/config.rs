@@ -282,6 +282,12 @@ impl Config {
         self.read_repair == ReadRepair::Blocking
     }
 
+    /// Returns whether a record is within the limits of a key.
+    #[inline]
+    pub(crate) fn fits(&self, record: &Siblings) -> bool {
+        record.fits() && record.versions().len() <= self.limits.siblings_max
+    }
+
     /// The settings, or the first that is out of range.
     pub fn checked(self) -> Result<Config, ConfigError> {
         within("n", self.n, 1, N_MAX)?;

@@ -1,81 +1,254 @@
-//! Counting the answers to a get, and merging what they say (§4.5, §5).
+//! The state machine of a read (§4.5, §5). It records the replicas' responses, and
+//! [`GetOp::decide`] says what the coordinator must do next. It has no clock, and sends nothing.
 //!
-//! R answers make a reply. Then the request stays a little for the stragglers, so that replicas
-//! that turn out stale can be brought up to date: read repair.
+//! ```text
+//!   Collecting ──────────────── R responses ────────────────────────────▶ Replied
+//!      │  │                                                                ▲  ▲    then read repair
+//!      │  └─ R responses, but no value (D33) ─▶ AwaitingPrimaries ─────────┘  │
+//!      │                                              │                       │
+//!      └─ under blocking read repair (D32) ───────────┴──────▶ Repairing ─────┘
+//! ```
+//!
+//! The top line is the paper's read. In every phase but the last, a read can also fail.
 
 use smallvec::SmallVec;
 
 use crate::base::id::NodeId;
 use crate::data::version::Record;
-use crate::protocol::coordinator::tally::{Progress, Tally};
+use crate::protocol::config::Config;
+use crate::protocol::coordinator::tally::Tally;
 use crate::protocol::coordinator::write_back::WriteBack;
-use crate::protocol::message::Replica;
+use crate::protocol::message::{Failure, FailureReason, Replica};
 
-/// What one replica had; "not found" is an answer too.
-type Held = Option<Record>;
+#[derive(Clone, Debug)]
+pub(crate) enum Phase {
+    /// The read waits for R responses.
+    Collecting,
+    /// It has R responses but no value. The others may have been restored from old copies, so it
+    /// waits for every primary replica that it has asked (D33).
+    AwaitingPrimaries,
+    /// Its result is fixed, and the reply waits until enough replicas hold it (D32).
+    Repairing(Box<WriteBack>),
+    /// The client has its reply. Later responses only serve read repair.
+    Replied,
+}
 
-/// Returns whether a replica had more than tombstones.
-#[inline]
-pub(crate) fn has_value(held: &Held) -> bool {
-    held.as_ref().is_some_and(|record| !record.is_deleted())
+/// What a coordinator does next about a read.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) enum Decision {
+    /// Nothing, until a response or a timeout arrives.
+    Wait,
+    /// Reply to the client.
+    Reply,
+    /// Send the merged versions to the replicas that were stale.
+    Repair,
+    /// Forget the read.
+    End,
+    /// Tell the client that the read has failed, and forget it.
+    Fail(Failure),
+    /// Ask the next healthy node of the preference list in place of this one (§4.6).
+    AskFallback(Replica),
+    /// Ask the node that has taken over from a former replica (§4.9).
+    AskSuccessor(Replica, NodeId),
+    /// Ask the primary replicas that were skipped, but may only have paused (D33).
+    AskNewSuspects,
+    /// Start again, because a node that is a replica now may have responded without the data (D31).
+    Restart,
+    /// Count this node's "not found", which was set aside.
+    CountEmpty(NodeId),
+    /// Fix the result, and hold the reply back (D32).
+    BeginWriteBack,
+    /// Send the fixed result to the replicas whose responses lack it (D32).
+    WriteBack,
+}
+
+/// What a decision depends on, apart from the read itself.
+pub(crate) struct Facts<'f> {
+    pub config: &'f Config,
+    /// The key's primary replicas. A slot is empty while the ring has too few nodes.
+    pub primaries: &'f [Option<NodeId>],
+    /// Returns whether [`Decision::AskNewSuspects`] would ask any node.
+    pub has_new_suspects: &'f dyn Fn() -> bool,
+}
+
+/// A node that was asked, and whose response is not expected any more.
+#[derive(Clone, Copy, Debug)]
+enum Dropout {
+    Silent(Replica),
+    /// It is no longer a replica, and this node may have succeeded it.
+    NotReplica(Replica, Option<NodeId>),
 }
 
 #[derive(Clone, Debug)]
 pub struct GetOp {
+    pub(crate) phase: Phase,
     pub tally: Tally,
-    merged: Held,
-    answers: SmallVec<(NodeId, Held), 4>,
-    /// Fallback nodes whose "not found" does not count yet.
-    postponed: Vec<NodeId>,
-    /// The replicas that have said that they are refilling.
-    pub(crate) refilling: Vec<NodeId>,
+    /// The responses that count, in the order in which they were counted. `None` is "not found".
+    responses: SmallVec<(NodeId, Option<Record>), 4>,
+    /// Their versions, without those that another one supersedes.
+    merged: Option<Record>,
+    /// How many of the responses read repair has seen.
+    repaired: usize,
+    /// The node that has yet to be replaced.
+    dropout: Option<Dropout>,
+    is_overdue: bool,
+    /// Whether "not found" needs the primary replicas (D33).
+    needs_primaries: bool,
     /// Whether the client accepts "not found" from fallback nodes alone.
     pub(crate) trusts_fallbacks: bool,
-    /// The reply, while blocking read repair holds it back.
-    pub(crate) write_back: Option<Box<WriteBack>>,
+    /// The fallback nodes whose "not found" does not count yet.
+    postponed: Vec<NodeId>,
+    /// The replicas that have lost their disks, and are still refilling them (D30).
+    refilling: Vec<NodeId>,
 }
 
 impl GetOp {
-    pub fn new(tally: Tally) -> GetOp {
+    pub(crate) fn new(tally: Tally, needs_primaries: bool, trusts_fallbacks: bool) -> GetOp {
         GetOp {
+            phase: Phase::Collecting,
             tally,
+            responses: SmallVec::new(),
             merged: None,
-            answers: SmallVec::new(),
+            repaired: 0,
+            dropout: None,
+            is_overdue: false,
+            needs_primaries,
+            trusts_fallbacks,
             postponed: Vec::new(),
             refilling: Vec::new(),
-            trusts_fallbacks: false,
-            write_back: None,
         }
     }
 
-    pub fn on_answer(&mut self, node: NodeId, held: Held) -> Option<(Replica, Progress)> {
-        let answered = self.tally.on_answer(node)?;
-        if let Some(theirs) = &held {
-            match &mut self.merged {
-                None => self.merged = held.clone(),
-                Some(mine) => _ = mine.join(theirs),
+    /// Merges a node's versions, and returns the node if its response counts now.
+    pub(crate) fn on_versions(&mut self, node: NodeId, held: Option<Record>) -> Option<Replica> {
+        if held.is_none() && self.postpone(node) {
+            return None;
+        }
+        self.count(node, held)
+    }
+
+    /// Counts a response toward R, unless it is a duplicate or the node was never asked.
+    pub(crate) fn count(&mut self, node: NodeId, held: Option<Record>) -> Option<Replica> {
+        self.postponed.retain(|&other| other != node);
+        let replica = self.tally.on_answer(node)?;
+        match (&mut self.merged, &held) {
+            (Some(merged), Some(theirs)) => _ = merged.join(theirs),
+            (None, _) => self.merged = held.clone(),
+            (_, None) => {}
+        }
+        self.responses.push((node, held));
+        if self.needs_primaries
+            && matches!(self.phase, Phase::Collecting)
+            && self.tally.has_quorum()
+            && !has_value(&self.merged)
+        {
+            self.phase = Phase::AwaitingPrimaries;
+        }
+        Some(replica)
+    }
+
+    /// Returns the next step. The coordinator carries it out, and asks again until the read waits
+    /// or is over.
+    #[inline]
+    pub(crate) fn decide(&self, facts: &Facts) -> Decision {
+        let tally = &self.tally;
+        match &self.phase {
+            _ if let Some(decision) = self.decide_replacement(facts) => decision,
+            Phase::Collecting if tally.has_quorum() => self.decide_reply(facts),
+            Phase::AwaitingPrimaries if has_value(&self.merged) => self.decide_reply(facts),
+            Phase::Repairing(repair) if repair.handled < self.responses.len() => {
+                Decision::WriteBack
+            }
+            Phase::Repairing(repair) if repair.missing() == 0 => Decision::Reply,
+            _ if let Some(node) = self.countable(facts) => Decision::CountEmpty(node),
+            Phase::AwaitingPrimaries => self.decide_not_found(facts),
+            Phase::Collecting if self.is_overdue => timeout(tally.need(), tally.answered()),
+            Phase::Repairing(repair) if self.is_overdue => {
+                timeout(repair.needed(), repair.needed() - repair.missing())
+            }
+            Phase::Collecting | Phase::Repairing(_) => Decision::Wait,
+            Phase::Replied if self.repaired < self.responses.len() && !tally.is_waiting() => {
+                Decision::Repair
+            }
+            Phase::Replied if tally.is_unanimous() || self.is_overdue => Decision::End,
+            // A replica that responds late is repaired then.
+            Phase::Replied => Decision::Wait,
+        }
+    }
+
+    fn decide_reply(&self, Facts { config, .. }: &Facts) -> Decision {
+        // A record that is too large to send must stay readable, or no client could shrink it.
+        let is_sendable = |merged: &Record| config.fits(merged);
+        match config.is_repair_blocking() && self.merged.as_ref().is_some_and(is_sendable) {
+            true => Decision::BeginWriteBack,
+            false => Decision::Reply,
+        }
+    }
+
+    /// Decides a read that has R responses but no value. It says "not found" only if it knows (D33).
+    fn decide_not_found(&self, facts: &Facts) -> Decision {
+        let tally = &self.tally;
+        let responded = tally.answered_primaries(&[]);
+        let not_refilling = tally.answered_primaries(&self.refilling);
+        let not_found = self.decide_reply(facts);
+        match (self.is_overdue, tally.awaits_primary()) {
+            (false, true) => Decision::Wait,
+            _ if self.trusts_fallbacks => not_found,
+            // Every primary replica that was asked has responded, and there is at least one.
+            (false, false) if responded > 0 && (facts.has_new_suspects)() => {
+                Decision::AskNewSuspects
+            }
+            (false, false) if responded > 0 => not_found,
+            // A fallback node may still return a hinted replica.
+            (false, false) if tally.may_get_answer() => Decision::Wait,
+            (true, _) if not_refilling >= tally.need() => not_found,
+            (true, true) => timeout(tally.need(), tally.answered()),
+            (_, false) => {
+                Decision::Fail(Failure { reason: FailureReason::NoPrimary, needed: 1, reached: 0 })
             }
         }
-        self.answers.push((node, held));
-        Some(answered)
     }
 
-    pub(crate) fn has_value(&self) -> bool {
-        has_value(&self.merged)
+    /// Decides whom to ask in place of a node that has dropped out, if anybody.
+    #[inline]
+    fn decide_replacement(&self, facts: &Facts) -> Option<Decision> {
+        let has_pending = || facts.primaries.iter().flatten().count() < self.tally.need();
+        match self.dropout? {
+            Dropout::NotReplica(..) if self.is_undecided() && has_pending() => {
+                Some(Decision::Restart)
+            }
+            Dropout::NotReplica(failed, Some(next)) => Some(Decision::AskSuccessor(failed, next)),
+            Dropout::NotReplica(failed, None) | Dropout::Silent(failed) => {
+                self.is_undecided().then_some(Decision::AskFallback(failed))
+            }
+        }
     }
 
-    /// Returns whether the read has R responses, but has not replied.
-    pub(crate) fn is_undecided(&self) -> bool {
-        !self.tally.is_client_told() && self.tally.answered() >= self.tally.need()
+    /// Returns a node whose "not found" was set aside, and can no longer hide a value.
+    #[inline]
+    fn countable(&self, facts: &Facts) -> Option<NodeId> {
+        let has_responded = |&node: &NodeId| self.tally.has_responded(node);
+        if !self.refilling.is_empty()
+            && let Some(node) = self.tally.refilling()
+            && (has_value(&self.merged) || facts.primaries.iter().flatten().all(has_responded))
+        {
+            return Some(node);
+        }
+        self.postponed.last().copied().filter(|_| !self.may_find_key())
+    }
+
+    /// Returns whether a response can still change the result.
+    fn is_undecided(&self) -> bool {
+        matches!(self.phase, Phase::Collecting | Phase::AwaitingPrimaries)
     }
 
     /// Returns whether no node has returned the key yet, but a primary replica still may.
-    pub(crate) fn may_find_key(&self) -> bool {
-        self.merged.is_none() && !self.tally.is_client_told() && self.tally.awaits_primary()
+    fn may_find_key(&self) -> bool {
+        self.needs_primaries && self.merged.is_none() && self.tally.awaits_primary()
     }
 
-    /// Postpones a fallback node's "not found" while the key may be found. Returns whether it did.
-    pub(crate) fn postpone(&mut self, node: NodeId) -> bool {
+    /// Sets a fallback node's "not found" aside while the key may be found. Returns whether it did.
+    fn postpone(&mut self, node: NodeId) -> bool {
         let is_fallback = |one: Replica| one.node == node && one.stands_in_for.is_some();
         if !self.may_find_key() || !self.tally.asked().any(is_fallback) {
             return false;
@@ -88,132 +261,138 @@ impl GetOp {
         true
     }
 
-    /// Removes and returns a node whose response was postponed.
-    pub(crate) fn next_postponed(&mut self) -> Option<NodeId> {
-        self.postponed.pop()
+    /// Sets aside the "not found" of a refilling replica. No fallback node is asked in its place,
+    /// because that would not have the key either. Tombstones count at once, because they may
+    /// supersede another replica's value. Returns the node if its response counts now.
+    pub(crate) fn on_refilling(
+        &mut self,
+        node: NodeId,
+        deleted: Option<Record>,
+    ) -> Option<Replica> {
+        if !self.refilling.contains(&node) {
+            self.refilling.push(node);
+        }
+        if deleted.is_none() {
+            self.tally.on_refilling(node);
+            return None;
+        }
+        self.count(node, deleted)
     }
 
-    /// The node whose answer came first; the coordinator's own copy needs no way to it.
-    pub fn fastest(&self) -> Option<NodeId> {
-        self.answers.first().map(|&(node, _)| node)
+    /// Records that a node has missed its replica timeout. Returns whether it was still awaited.
+    pub(crate) fn on_silence(&mut self, node: NodeId) -> bool {
+        self.dropout = self.tally.on_deadline(node).map(Dropout::Silent);
+        self.dropout.is_some()
     }
 
-    /// Every version that no other answer covers.
-    pub fn merged(&self) -> &Held {
+    /// Records that a node is no longer a replica of the key.
+    pub(crate) fn on_not_replica(&mut self, node: NodeId, successor: Option<NodeId>) {
+        let failed = self.tally.on_refusal(node);
+        self.dropout = failed.map(|failed| Dropout::NotReplica(failed, successor));
+    }
+
+    /// Records which node is asked in place of the dropout. There may be none left to ask.
+    pub(crate) fn on_replaced(&mut self, next: Option<Replica>) {
+        self.dropout = None;
+        next.into_iter().for_each(|next| self.tally.ask(next));
+    }
+
+    /// Records that a replica has acknowledged a repair.
+    pub(crate) fn on_repaired(&mut self, node: NodeId) {
+        if let Phase::Repairing(repair) = &mut self.phase {
+            repair.on_held(node);
+        }
+    }
+
+    pub(crate) fn on_timeout(&mut self) {
+        self.is_overdue = true;
+    }
+
+    pub(crate) fn merged(&self) -> &Option<Record> {
         &self.merged
     }
 
-    /// Returns the nodes that have responded, in that order.
+    /// Returns the versions that the reply is made from.
+    pub(crate) fn result(&self) -> Option<&Record> {
+        match &self.phase {
+            Phase::Repairing(repair) => Some(&repair.result),
+            _ => self.merged.as_ref(),
+        }
+    }
+
+    /// Returns the nodes whose responses count, the fastest first.
     pub(crate) fn responders(&self) -> impl Iterator<Item = NodeId> {
-        self.answers.iter().map(|&(node, _)| node)
+        self.responses.iter().map(|&(node, _)| node)
     }
 
-    /// Returns the first node whose response had a version that this node's response lacked.
-    pub(crate) fn source_for(&self, node: NodeId) -> Option<NodeId> {
-        let own = self.answers.iter().find(|(other, _)| *other == node)?.1.as_ref();
-        let has = |record: &Record, dot| record.versions().iter().any(|it| it.dot == dot);
-        let is_newest = |dot| self.merged.as_ref().is_some_and(|merged| has(merged, dot));
-        let is_news = |dot| own.is_none_or(|own| !has(own, dot));
-        let mut records =
-            self.answers.iter().filter_map(|(from, held)| Some((from, held.as_ref()?)));
-        let (source, _) = records.find(|(_, held)| {
-            held.versions().iter().any(|it| is_newest(it.dot) && is_news(it.dot))
-        })?;
-        Some(*source)
-    }
-
-    /// Records that the node is sent `record`. Returns whether its response lacked any of it.
-    pub(crate) fn repair(&mut self, node: NodeId, record: &Record) -> bool {
-        let Some((_, held)) = self.answers.iter_mut().find(|(other, _)| *other == node) else {
-            return false;
-        };
-        let is_stale = held.as_ref().is_none_or(|held| !held.includes(record));
-        held.get_or_insert_with(|| record.clone()).join(record);
-        is_stale
-    }
-
-    /// Every node that has answered has been sent what it missed.
-    pub fn on_repaired(&mut self) {
-        self.answers.iter_mut().for_each(|(_, held)| *held = self.merged.clone());
-    }
-
-    /// Returns the read repairs that are due: each stale node, with the record to send it.
+    /// Returns the nodes whose responses lack some of the merged versions, and counts them as
+    /// repaired.
     #[inline]
-    pub(crate) fn repairs(&self) -> impl Iterator<Item = (NodeId, Record)> {
-        self.stale()
-            .filter(|(_, record)| record.fits())
-            .map(|(node, record)| (node, record.clone()))
+    pub(crate) fn take_stale(&mut self) -> SmallVec<Stale, 4> {
+        self.repaired = self.responses.len();
+        let Some(merged) = &self.merged else { return SmallVec::new() };
+        let stale = self.responses.iter().filter(|(_, held)| lacks(held, merged));
+        let stale: SmallVec<_, 4> = stale.map(|&(node, _)| self.stale(node)).collect();
+        if !stale.is_empty() {
+            self.responses.iter_mut().for_each(|(_, held)| *held = self.merged.clone());
+        }
+        stale
     }
 
-    /// The nodes whose answer misses something, with what to send them.
-    pub fn stale(&self) -> impl Iterator<Item = (NodeId, &Record)> {
-        self.merged.iter().flat_map(|merged| {
-            let is_stale = move |held: &Held| match held {
-                None => true,
-                Some(held) => !held.is_same(merged) && !held.includes(merged),
-            };
-            let stale = self.answers.iter().filter(move |(_, held)| is_stale(held));
-            stale.map(move |&(node, _)| (node, merged))
-        })
+    /// Compares the new responses of replicas with the fixed result, and returns the stale ones.
+    pub(crate) fn take_unwritten(&mut self, replicas: &[NodeId]) -> SmallVec<Stale, 4> {
+        let mut stale = SmallVec::new();
+        while let Phase::Repairing(repair) = &mut self.phase
+            && let Some((node, held)) = self.responses.get(repair.handled)
+        {
+            let (at, node, result) = (repair.handled, *node, repair.result.clone());
+            repair.handled += 1;
+            match (replicas.contains(&node), lacks(held, &result)) {
+                (false, _) => continue,
+                (true, false) => repair.on_held(node),
+                (true, true) => stale.push(self.stale(node)),
+            }
+            self.responses[at].1.get_or_insert_with(|| result.clone()).join(&result);
+        }
+        stale
     }
+
+    fn stale(&self, node: NodeId) -> Stale {
+        let has = |held: &Option<Record>, dot| {
+            held.as_ref().is_some_and(|held| held.versions().iter().any(|it| it.dot == dot))
+        };
+        let own = self.responses.iter().find(|(other, _)| *other == node);
+        let is_news = |dot| has(&self.merged, dot) && own.is_some_and(|(_, own)| !has(own, dot));
+        let source = self.responses.iter().find(|(_, held)| {
+            held.iter().flat_map(|held| held.versions()).any(|it| is_news(it.dot))
+        });
+        Stale { node, source: source.map(|&(source, _)| source) }
+    }
+}
+
+/// A node that needs a repair.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(crate) struct Stale {
+    pub node: NodeId,
+    /// The first node whose response had a version that this one lacks.
+    pub source: Option<NodeId>,
+}
+
+/// Returns whether a node had more than tombstones.
+#[inline]
+pub(crate) fn has_value(held: &Option<Record>) -> bool {
+    held.as_ref().is_some_and(|record| !record.is_deleted())
+}
+
+#[inline]
+fn lacks(held: &Option<Record>, wanted: &Record) -> bool {
+    held.as_ref().is_none_or(|held| !held.is_same(wanted) && !held.includes(wanted))
+}
+
+fn timeout(needed: usize, reached: usize) -> Decision {
+    let reason = FailureReason::Timeout;
+    Decision::Fail(Failure { reason, needed: needed as u32, reached: reached as u32 })
 }
 
 #[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::data::version::{Actor, Clock, Content, Siblings, Version};
-    use crate::protocol::config::QuorumRule;
-    #[cfg(target_arch = "wasm32")]
-    use wasm_bindgen_test::wasm_bindgen_test as test;
-
-    fn held(entries: &[(u32, u64)]) -> Held {
-        let entry = |&(n, c): &(u32, u64)| (Actor { node: NodeId(n), epoch: 0 }, c);
-        let clock = Clock::new(entries.iter().map(entry));
-        Some(Siblings::record(Version::new(clock, Content::default().into())))
-    }
-
-    fn get(nodes: u32, r: usize) -> GetOp {
-        let replicas: Vec<Replica> =
-            (0..nodes).map(|n| Replica { node: NodeId(n), stands_in_for: None }).collect();
-        GetOp::new(Tally::new(r, QuorumRule::Sloppy, &replicas))
-    }
-
-    #[test]
-    fn not_found_counts_toward_r() {
-        let mut get = get(3, 2);
-        get.on_answer(NodeId(0), None);
-        let (_, progress) = get.on_answer(NodeId(1), None).expect("it was asked");
-        assert_eq!(progress, Progress::Answer);
-        assert!(get.merged().is_none() && get.stale().next().is_none());
-    }
-
-    #[test]
-    fn a_fallback_node_whose_response_is_postponed_does_not_time_out() {
-        let mut get = get(2, 2);
-        get.tally.ask(Replica { node: NodeId(3), stands_in_for: Some(NodeId(2)) });
-        assert!(get.postpone(NodeId(3)));
-        assert_eq!((get.tally.on_deadline(NodeId(3)), get.tally.answered()), (None, 0));
-    }
-
-    #[test]
-    fn the_reply_has_every_version_that_no_other_covers() {
-        let mut get = get(3, 3);
-        get.on_answer(NodeId(0), held(&[(0, 1)]));
-        get.on_answer(NodeId(1), held(&[(0, 2)]));
-        get.on_answer(NodeId(2), held(&[(0, 1), (1, 1)]));
-        let merged = get.merged().as_ref().expect("something was found");
-        assert_eq!(merged.versions().len(), 2);
-    }
-
-    #[test]
-    fn stale_are_those_who_miss_something_however_late_they_answer() {
-        let mut get = get(3, 2);
-        get.on_answer(NodeId(0), held(&[(0, 1)]));
-        get.on_answer(NodeId(1), held(&[(0, 2)]));
-        get.on_answer(NodeId(2), None);
-        let stale: Vec<NodeId> = get.stale().map(|(node, _)| node).collect();
-        assert_eq!(stale, [NodeId(0), NodeId(2)]);
-        get.on_repaired();
-        assert!(get.stale().next().is_none());
-    }
-}
+mod tests;

@@ -6,16 +6,6 @@ use crate::base::id::NodeId;
 use crate::protocol::config::QuorumRule;
 use crate::protocol::message::Replica;
 
-/// Where a request stands.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Progress {
-    Waiting,
-    /// Just now the needed answers are here: tell the client. Said once.
-    Answer,
-    /// The client has been told and nobody is waited for.
-    Complete,
-}
-
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Standing {
     Waiting,
@@ -39,7 +29,6 @@ pub struct Tally {
     /// Whether what a stand-in answers counts.
     counts_stand_ins: bool,
     answered: usize,
-    is_client_told: bool,
     asked: SmallVec<(Replica, Standing), 4>,
 }
 
@@ -47,7 +36,7 @@ impl Tally {
     pub fn new(need: usize, rule: QuorumRule, replicas: &[Replica]) -> Tally {
         let asked = replicas.iter().map(|&replica| (replica, Standing::Waiting)).collect();
         let counts_stand_ins = rule.counts_stand_ins();
-        Tally { need, counts_stand_ins, answered: 0, is_client_told: false, asked }
+        Tally { need, counts_stand_ins, answered: 0, asked }
     }
 
     pub fn need(&self) -> usize {
@@ -59,13 +48,9 @@ impl Tally {
         self.answered
     }
 
-    pub fn is_client_told(&self) -> bool {
-        self.is_client_told
-    }
-
-    /// Says whether the client has been told, where that is later than at the needed answers.
-    pub(crate) fn set_client_told(&mut self, is_told: bool) {
-        self.is_client_told = is_told;
+    /// Returns whether R or W responses count.
+    pub fn has_quorum(&self) -> bool {
+        self.answered >= self.need
     }
 
     /// Counts the primary replicas that have answered, except for the `ignored`.
@@ -114,16 +99,11 @@ impl Tally {
         self.asked.iter().all(|&(_, standing)| standing == Standing::Refused)
     }
 
-    /// The replica that answered, with where that leaves the request; none when the node was
-    /// never asked, or has answered already.
-    pub fn on_answer(&mut self, node: NodeId) -> Option<(Replica, Progress)> {
+    /// Counts a response, and returns its replica, unless that was never asked or has responded.
+    pub fn on_answer(&mut self, node: NodeId) -> Option<Replica> {
         let replica = self.turn(node, Standing::Answered, |was| was != Standing::Answered)?;
         self.answered += usize::from(self.counts_stand_ins || replica.stands_in_for.is_none());
-        if self.answered >= self.need && !self.is_client_told {
-            self.is_client_told = true;
-            return Some((replica, Progress::Answer));
-        }
-        Some((replica, self.progress()))
+        Some(replica)
     }
 
     /// Stops counting a replica's answer, because the node has turned out to be no replica.
@@ -133,9 +113,9 @@ impl Tally {
         Some(replica)
     }
 
-    /// Stops waiting for a replica whose answer does not count yet. Returns whether it was awaited.
-    pub fn on_refilling(&mut self, node: NodeId) -> bool {
-        self.turn(node, Standing::Refilling, Standing::is_open).is_some()
+    /// Stops waiting for a replica whose answer does not count yet.
+    pub fn on_refilling(&mut self, node: NodeId) {
+        self.turn(node, Standing::Refilling, Standing::is_open);
     }
 
     /// Returns a replica whose answer has not been counted because it is refilling.
@@ -166,9 +146,9 @@ impl Tally {
         self.turn(node, Standing::Silent, |was| was == Standing::Waiting)
     }
 
-    pub fn progress(&self) -> Progress {
-        let is_waiting = self.asked.iter().any(|&(_, standing)| standing == Standing::Waiting);
-        if self.is_client_told && !is_waiting { Progress::Complete } else { Progress::Waiting }
+    /// Returns whether a node that was asked has neither responded nor missed its timeout.
+    pub fn is_waiting(&self) -> bool {
+        self.asked.iter().any(|&(_, standing)| standing == Standing::Waiting)
     }
 
     fn turn(
@@ -206,11 +186,13 @@ mod tests {
     }
 
     #[test]
-    fn the_client_is_told_once_when_the_quorum_is_met() {
+    fn the_quorum_is_met_before_the_last_response() {
         let mut tally = of_three(2);
-        assert_eq!(tally.on_answer(A), Some((own(A), Progress::Waiting)));
-        assert_eq!(tally.on_answer(C), Some((own(C), Progress::Answer)));
-        assert_eq!(tally.on_answer(B), Some((own(B), Progress::Complete)));
+        let states = [A, C, B].map(|node| {
+            assert_eq!(tally.on_answer(node), Some(own(node)));
+            (tally.has_quorum(), tally.is_waiting())
+        });
+        assert_eq!(states, [(false, true), (true, true), (true, false)]);
     }
 
     #[test]
@@ -240,23 +222,25 @@ mod tests {
         assert!(tally.is_asked(A) && tally.is_asked(C) && !tally.is_asked(D));
         tally.ask(Replica { node: D, stands_in_for: Some(C) });
         assert!(tally.is_asked(D));
-        assert_eq!(tally.on_answer(C).map(|(_, p)| p), Some(Progress::Answer));
-        assert!(!tally.is_unanimous());
-        assert_eq!(tally.on_answer(D).map(|(_, p)| p), Some(Progress::Complete));
+        assert_eq!(tally.on_answer(C), Some(own(C)));
+        assert!(tally.has_quorum() && !tally.is_unanimous());
+        tally.on_answer(D);
         assert!(tally.is_unanimous());
     }
 
     #[test]
     fn what_a_stand_in_answers_counts_in_a_sloppy_quorum_alone() {
         let stand_in = Replica { node: D, stands_in_for: Some(C) };
-        for (rule, progress) in
-            [(QuorumRule::Sloppy, Progress::Answer), (QuorumRule::Strict, Progress::Waiting)]
-        {
+        for (rule, counts) in [(QuorumRule::Sloppy, true), (QuorumRule::Strict, false)] {
             let mut tally = Tally::new(2, rule, &[own(A), own(B), stand_in]);
             tally.on_answer(A);
-            assert_eq!(tally.on_answer(D), Some((stand_in, progress)), "{rule:?}");
+            assert_eq!(
+                (tally.on_answer(D), tally.has_quorum()),
+                (Some(stand_in), counts),
+                "{rule:?}"
+            );
             tally.on_answer(B);
-            assert_eq!((tally.is_client_told(), tally.is_unanimous()), (true, true));
+            assert_eq!((tally.has_quorum(), tally.is_unanimous()), (true, true));
         }
     }
 
@@ -264,6 +248,6 @@ mod tests {
     fn a_refusal_is_not_an_answer() {
         let mut tally = of_three(3);
         assert_eq!(tally.on_refusal(B), Some(own(B)));
-        assert_eq!((tally.answered(), tally.progress()), (0, Progress::Waiting));
+        assert_eq!((tally.answered(), tally.is_waiting()), (0, true));
     }
 }

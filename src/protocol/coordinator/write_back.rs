@@ -3,13 +3,10 @@
 use smallvec::SmallVec;
 
 use crate::base::id::NodeId;
-use crate::base::pool::Pooled;
 use crate::data::version::Record;
-use crate::protocol::message::Reply;
 
 #[derive(Clone, Debug)]
 pub(crate) struct WriteBack {
-    pub reply: Pooled<Reply>,
     /// What the read returns. Responses that arrive later do not change it.
     pub result: Record,
     /// How many of the read's responses have been compared with the result.
@@ -22,13 +19,8 @@ pub(crate) struct WriteBack {
 
 impl WriteBack {
     /// The reply waits for all of `read`, and for at least `holders_min` replicas in total.
-    pub fn new(
-        reply: Pooled<Reply>,
-        result: Record,
-        read: SmallVec<NodeId, 4>,
-        holders_min: usize,
-    ) -> WriteBack {
-        WriteBack { reply, result, handled: 0, read, holders: SmallVec::new(), holders_min }
+    pub fn new(result: Record, read: SmallVec<NodeId, 4>, holders_min: usize) -> WriteBack {
+        WriteBack { result, handled: 0, read, holders: SmallVec::new(), holders_min }
     }
 
     pub fn on_held(&mut self, node: NodeId) {
