@@ -9,11 +9,13 @@
 //!     │── step ─────────────▶│
 //! ```
 
+use crate::base::blob::Key;
 use crate::base::id::NodeId;
-use crate::base::time::{Instant, Span};
+use crate::base::map::Map;
+use crate::base::time::Instant;
 use crate::node::Node;
 use crate::protocol::flow::{Intake, Kind, Links, REFUSED_BYTES_MIN, Sample, Source, StepId};
-use crate::protocol::message::{Message, Outbox, Unanswered};
+use crate::protocol::message::{Outbox, Unanswered};
 
 #[derive(Clone, Debug, Default)]
 pub(super) struct Flow {
@@ -25,6 +27,17 @@ pub(super) struct Flow {
     pub intake: Intake,
     /// The position of the task that is first to use a window, so that none starves.
     pub first_task: usize,
+    /// The keys of the hints that their targets have refused.
+    pub refused_hints: Map<Key, ()>,
+    /// How many hints have been refused since one was accepted.
+    pub refusals: usize,
+}
+
+impl Flow {
+    /// Returns false for a hint that has been refused, until its target's back-off is over.
+    pub fn is_hint_due(&self, now: Instant, target: NodeId, key: &Key) -> bool {
+        self.links.may_retry(now, target) || !self.refused_hints.contains_key(key)
+    }
 }
 
 impl Node {
@@ -36,11 +49,6 @@ impl Node {
         for (peer, link) in &mut self.flow.links.0 {
             link.set_full(full.contains(peer));
         }
-    }
-
-    /// Returns when a task gives up a step by itself. Under flow control it is told when to.
-    pub(super) fn step_deadline(&self, now: Instant, timeout: Span) -> Instant {
-        if self.flow.is_on { Instant(u64::MAX) } else { now + timeout }
     }
 
     /// Counts a step with `payload` bytes of keys and values toward its peer's window.
@@ -65,29 +73,18 @@ impl Node {
         }
     }
 
-    /// Updates the sender's link, if the message is the response to a step or a probe.
-    #[inline(never)]
-    pub(super) fn on_step_response(
+    /// Updates a peer's link with the response to a step or a probe.
+    pub(super) fn update_link(
         &mut self,
         now: Instant,
         from: NodeId,
-        message: &Message,
+        id: StepId,
+        accepted: bool,
         out: &mut Outbox,
     ) -> Option<Sample> {
-        let (kind, request, accepted) = match *message {
-            Message::HandedOver { request, accepted } => (Kind::Handoff, request, accepted),
-            Message::Confirm { request, .. } => (Kind::Transfer, request, true),
-            Message::Transferred { request, accepted } => (Kind::Transfer, request, accepted),
-            Message::Differing { request, .. } | Message::Different { request, .. } => {
-                (Kind::AntiEntropy, request, true)
-            }
-            Message::Mended { request, accepted } => (Kind::AntiEntropy, request, accepted),
-            Message::Probed { request, .. } => (Kind::Probe, request, true),
-            _ => return None,
-        };
-        let (sequence, timeout) = (self.own_sequence(request)?, self.config.request_timeout);
+        let timeout = self.config.request_timeout;
         let link = self.flow.links.to(from);
-        let sample = link.on_response(now, StepId { kind, sequence });
+        let sample = link.on_response(now, id);
         if let Some(sample) = sample.filter(|_| !accepted) {
             // Simulated nodes do not report that they are full, so any refusal may mean that.
             link.on_refused(
@@ -95,8 +92,8 @@ impl Node {
                 sample.bytes.max(if self.flow.knows_full_nodes { 0 } else { REFUSED_BYTES_MIN }),
             );
         }
-        while kind == Kind::Probe
-            && let Some(lost) = self.flow.links.to(from).next_lost(now, sequence, timeout)
+        while id.kind == Kind::Probe
+            && let Some(lost) = self.flow.links.to(from).next_lost(now, id.sequence, timeout)
         {
             self.abandon_step(from, lost);
         }
@@ -130,7 +127,7 @@ impl Node {
         match kind {
             Kind::Handoff => self.handoff.deliveries.abandon(sequence),
             Kind::Transfer => self.moving.transfers.abandon(sequence),
-            Kind::AntiEntropy => self.anti_entropy.entropy.abandon(peer, sequence),
+            Kind::AntiEntropy => self.anti_entropy.exchange.abandon(peer, sequence),
             Kind::Probe => {}
         }
     }

@@ -236,7 +236,7 @@ impl Node {
         self.store.lay_out(&of_key);
         self.requests.lay_out(&of_key);
         self.moving.transfers.restart();
-        self.anti_entropy.entropy.end();
+        self.anti_entropy.exchange.end();
         let trees = self.anti_entropy.trees.forget_all() as u32;
         if trees > 0 {
             out.notice(|| Notice::TreesRebuilt { trees });

@@ -116,7 +116,7 @@ impl Node {
     /// Starts to fetch this node's data from all other replicas.
     pub(super) fn begin_refill(&mut self, out: &mut Outbox) {
         // An exchange that began earlier may have left out partitions.
-        self.anti_entropy.entropy.end();
+        self.anti_entropy.exchange.end();
         if self.recovery.refilled_from.replace(Vec::new()).is_none() {
             out.writes.push(Write::Refilling(true));
             self.is_replanning = true;
@@ -132,11 +132,11 @@ impl Node {
         if pending().next().is_none() {
             self.recovery.refilled_from = None;
             out.writes.push(Write::Refilling(false));
-        } else if self.anti_entropy.entropy.is_idle()
+        } else if self.anti_entropy.exchange.is_idle()
             && let Some(with) =
-                self.anti_entropy.entropy.next_of(pending().filter(|&n| !self.is_suspected(n)))
+                self.anti_entropy.exchange.next_of(pending().filter(|&n| !self.is_suspected(n)))
         {
-            self.anti_entropy.entropy.begin(with, here.shared(with));
+            self.anti_entropy.exchange.begin(with, here.shared(with));
         }
     }
 

@@ -2,6 +2,7 @@
 
 use crate::base::time::Instant;
 use crate::node::Node;
+use crate::protocol::admission::Task;
 use crate::protocol::message::{Mechanism, Outbox, Unanswered};
 
 /// What is periodic. `None` before the first wake-up, which sets the phases.
@@ -38,7 +39,7 @@ impl Node {
         heed(self.timers.transfer);
         heed(self.timers.reap);
         heed(self.handoff.deliveries.next_deadline());
-        heed(self.anti_entropy.entropy.next_deadline());
+        heed(self.anti_entropy.exchange.next_deadline());
         heed(self.reaping.next_deadline());
         heed(self.moving.transfers.next_deadline());
         heed(self.admission.next_deadline());
@@ -56,14 +57,14 @@ impl Node {
         }
         if is_due(self.timers.handoff, now) {
             self.timers.handoff = Some(now + self.config.handoff_interval);
-            self.handoff_round(now);
+            self.start_round(now, Task::Handoff, out);
         }
         if is_due(self.timers.entropy, now) {
             self.timers.entropy = Some(now + self.config.anti_entropy_interval);
-            self.entropy_round();
+            self.start_round(now, Task::AntiEntropy, out);
         }
         if is_due(self.timers.transfer, now) {
-            self.transfer_round(now, out);
+            self.start_round(now, Task::Transfer, out);
         }
         if is_due(self.timers.reap, now) {
             self.reap_round(now, out);
@@ -79,7 +80,7 @@ impl Node {
         while let Some(target) = self.handoff.deliveries.on_deadline(now) {
             self.on_silence(now, target, Unanswered::Step(Mechanism::Handoff), out);
         }
-        if let Some(silent) = self.anti_entropy.entropy.on_deadline(now) {
+        if let Some(silent) = self.anti_entropy.exchange.on_deadline(now) {
             self.on_silence(now, silent, Unanswered::Step(Mechanism::AntiEntropy), out);
         }
         while let Some(burial) = self.reaping.on_deadline(now) {

@@ -81,6 +81,8 @@ pub struct Bounds {
     pub records_max: usize,
     /// Of records; one record goes whatever it takes.
     pub bytes_max: usize,
+    /// Whether a response asks for the asker's records.
+    pub wants_records: bool,
 }
 
 /// What the answer to roots says.
@@ -413,11 +415,9 @@ impl AntiEntropy {
         }
     }
 
-    /// The other has the records, or has no room for them: then nothing more comes of it.
-    pub fn on_mended(&mut self, from: NodeId, sequence: u32, accepted: bool) {
-        if matches!(self.take_asked(from, sequence), Asked::Records) && !accepted {
-            self.end();
-        }
+    /// Records that the other replica has acknowledged the records that it wanted.
+    pub fn on_mended(&mut self, from: NodeId, sequence: u32) {
+        self.take_asked(from, sequence);
     }
 
     /// The other's time to answer is over: it is silent.
@@ -449,7 +449,8 @@ mod tests {
     const A: NodeId = NodeId(0);
     const B: NodeId = NodeId(1);
     const LATER: Instant = Instant(100);
-    const BOUNDS: Bounds = Bounds { hashes_max: 4_096, records_max: 64, bytes_max: 100_000 };
+    const BOUNDS: Bounds =
+        Bounds { hashes_max: 4_096, records_max: 64, bytes_max: 100_000, wants_records: true };
 
     fn ring() -> Ring {
         Ring::new(vec![A, B, NodeId(2)], 2)
@@ -554,14 +555,14 @@ mod tests {
     }
 
     #[test]
-    fn what_the_other_wants_goes_in_chunks_and_stops_when_it_has_no_room() {
+    fn what_the_other_wants_goes_in_chunks() {
         let ring = ring();
         let store = store(&ring, 5);
         let here = Here { own: A, ring: &ring, store: &store };
         let held = here.records(PartitionId(0)).into_iter().flat_map(Records::iter);
         let keys: Vec<Key> = held.map(|(key, _)| key.clone()).collect();
         let one = keys[0].bytes().len() + here.record(&keys[0]).expect("it is held").bytes();
-        let chunks = |records_max, bytes_max, answers: [bool; 5]| {
+        let chunks = |records_max, bytes_max| {
             let (mut asker, mut sent) = (AntiEntropy::default(), vec![]);
             asker.begin(B, [].into_iter());
             asker.wanted = keys.clone();
@@ -572,14 +573,14 @@ mod tests {
                 let Step::Wanted(chunk) = step else { panic!("{step:?}") };
                 assert_eq!(asker.asked_about(B, number), None, "it asks about nothing");
                 sent.push(chunk.len());
-                asker.on_mended(B, number, answers[sent.len() - 1]);
+                asker.on_mended(B, number);
             }
             sent
         };
-        assert_eq!(chunks(2, 1_000_000, [true; 5]), [2, 2, 1]);
-        assert_eq!(chunks(9, 2 * one, [true; 5]), [2, 2, 1], "as many bytes as there may be");
-        assert_eq!(chunks(9, 2 * one - 1, [true; 5]), [1; 5]);
-        assert_eq!(chunks(9, 1, [true, true, false, true, true]), [1; 3], "one goes all the same");
+        assert_eq!(chunks(2, 1_000_000), [2, 2, 1]);
+        assert_eq!(chunks(9, 2 * one), [2, 2, 1], "as many bytes as there may be");
+        assert_eq!(chunks(9, 2 * one - 1), [1; 5]);
+        assert_eq!(chunks(9, 1), [1; 5], "one goes all the same");
     }
 
     #[test]
@@ -705,7 +706,7 @@ mod tests {
             while let Some((sequence, _)) = asker.next_step(here, &mut trees, bounds, LATER) {
                 let absurd = Different { last, records: vec![], wanted: vec![u32::MAX, 0, 0] };
                 asker.on_differing_records(B, sequence, &absurd, here);
-                asker.on_mended(B, sequence, true);
+                asker.on_mended(B, sequence);
                 steps += 1;
                 assert!(steps < 20, "it ends");
             }

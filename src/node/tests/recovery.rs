@@ -20,7 +20,7 @@ fn an_exchange_that_began_before_a_refill_does_not_count_toward_it() {
         }
     };
     let begin_exchange = |bench: &mut Bench| {
-        bench.node.entropy_round();
+        bench.node.anti_entropy_round();
         bench.input(Input::Wakeup);
         answer(bench)
     };

@@ -65,7 +65,7 @@ pub fn different(here: Here<'_>, from: NodeId, keys: &Keys, bounds: Bounds) -> D
         different.records.push((key.clone(), record.clone()));
     }
     let is_answered = |&(at, &(point, _)): &(usize, &(u64, u64))| {
-        !is_known[at] && (keys.first..=different.last).contains(&point)
+        bounds.wants_records && !is_known[at] && (keys.first..=different.last).contains(&point)
     };
     let wanted = listed.iter().enumerate().filter(is_answered);
     different.wanted = wanted.map(|(at, _)| at as u32).collect();

@@ -79,7 +79,7 @@ fn exchange(ring: &Ring, a: &mut Home, b: &mut Home, bounds: Bounds) -> Vec<Key>
                 assert!(records.len() <= bounds.records_max);
                 sent.extend(records.iter().map(|(key, _)| key.clone()));
                 b.merge(ring, &records);
-                asker.on_mended(B, sequence, true);
+                asker.on_mended(B, sequence);
             }
         }
     }
@@ -116,7 +116,7 @@ proptest! {
             }
         }
         let (before, other) = (a.contents(), b.contents());
-        let bounds = Bounds { hashes_max, records_max, bytes_max };
+        let bounds = Bounds { hashes_max, records_max, bytes_max, wants_records: true };
         let sent = exchange(&ring, &mut a, &mut b, bounds);
         prop_assert_eq!(a.contents(), b.contents());
         for key in &sent {
