@@ -18,6 +18,7 @@ use crate::base::id::{NodeId, RequestId};
 use crate::base::time::Instant;
 use crate::data::merkle::Trees;
 use crate::node::Node;
+use crate::node::background::Call;
 use crate::protocol::antientropy::{AntiEntropy, Bounds, Here, Step, different, differing};
 use crate::protocol::message::{
     Branches, Cause, Chunk, Different, Hashes, Keys, Mechanism, Message, Notice, Outbox,
@@ -79,35 +80,26 @@ impl Node {
     /// is a digest of the initiator's key ranges. Trees over other ranges cannot be compared.
     pub(super) fn on_compare(
         &mut self,
-        from: NodeId,
-        request: RequestId,
+        call: Call,
         hashes: &Hashes,
         ranges: u64,
         out: &mut Outbox,
     ) {
         let here = Here { own: self.id, ring: self.membership.view().ring(), store: &self.store };
-        let branches = differing(here, &mut self.anti_entropy.trees, from, hashes, ranges);
+        let branches = differing(here, &mut self.anti_entropy.trees, call.peer, hashes, ranges);
         let is_comparable = branches.is_some();
         let branches = branches.unwrap_or_else(|| Branches::new().into());
-        out.send(from, Message::Differing { request, branches, is_comparable });
+        out.send(call.peer, Message::Differing { request: call.request, branches, is_comparable });
     }
 
     /// Descends one level: the children of the branches that differ are compared next, and the keys
     /// of the leaves that differ are listed. Below an equal hash, nothing is ever compared.
-    pub(super) fn on_differing_branches(
-        &mut self,
-        from: NodeId,
-        sequence: u32,
-        branches: Option<&Branches>,
-        out: &mut Outbox,
-    ) {
-        let exchange = &mut self.anti_entropy.exchange;
-        // The trees were not comparable. A later round tries again, when gossip has done its work.
-        let Some(branches) = branches else { return exchange.on_incomparable(from, sequence) };
+    pub(super) fn on_differing(&mut self, call: Call, branches: &Branches, out: &mut Outbox) {
+        let (exchange, sequence) = (&mut self.anti_entropy.exchange, call.request.sequence);
         let here = Here { own: self.id, ring: self.membership.view().ring(), store: &self.store };
-        if let Some(roots) = exchange.on_differing_branches(from, sequence, branches, here) {
+        if let Some(roots) = exchange.on_differing_branches(call.peer, sequence, branches, here) {
             out.notice(|| Notice::Compared {
-                with: from,
+                with: call.peer,
                 partitions: roots.compared as u32,
                 differing: roots.differing as u32,
                 bytes: roots.bytes as u64,
@@ -117,74 +109,51 @@ impl Node {
 
     /// At the other replica: responds with its versions of the keys that differ, and asks for the
     /// initiator's. A hash cannot tell which side is newer, so both may be sent.
-    pub(super) fn on_keys(
-        &self,
-        from: NodeId,
-        request: RequestId,
-        keys: &Keys,
-        bounds: Bounds,
-        out: &mut Outbox,
-    ) {
+    pub(super) fn on_keys(&self, call: Call, keys: &Keys, bounds: Bounds, out: &mut Outbox) {
         let here = Here { own: self.id, ring: self.ring(), store: &self.store };
-        let different = different(here, from, keys, bounds);
-        note_sent(from, request, &different.records, out);
-        out.send(from, Message::Different { request, different: different.into() });
+        let Call { peer, request } = call;
+        let different = different(here, peer, keys, bounds);
+        note_sent(peer, request, &different.records, out);
+        out.send(peer, Message::Different { request, different: different.into() });
     }
 
     /// Merges the other replica's versions, and queues the keys that it wants. Returns false if this
     /// node is out of room.
-    pub(super) fn on_differing_records(
-        &mut self,
-        from: NodeId,
-        sequence: u32,
-        different: &Different,
-        out: &mut Outbox,
-    ) -> bool {
-        let has_room = self.merge_records(from, self.request_id(sequence), &different.records, out);
+    pub(super) fn on_different(&mut self, call: Call, sent: &Different, out: &mut Outbox) -> bool {
+        let has_room = self.merge_records(call, &sent.records, out);
         let here = Here { own: self.id, ring: self.membership.view().ring(), store: &self.store };
-        self.anti_entropy.exchange.on_differing_records(from, sequence, different, here);
+        let exchange = &mut self.anti_entropy.exchange;
+        exchange.on_differing_records(call.peer, call.request.sequence, sent, here);
         has_room
     }
 
     /// At the other replica: merges the initiator's versions.
-    pub(super) fn on_wanted(
-        &mut self,
-        from: NodeId,
-        request: RequestId,
-        records: &Chunk,
-        out: &mut Outbox,
-    ) {
-        let accepted = self.merge_records(from, request, records, out);
-        out.send(from, Message::Mended { request, accepted });
+    pub(super) fn on_wanted(&mut self, call: Call, records: &Chunk, out: &mut Outbox) {
+        let accepted = self.merge_records(call, records, out);
+        out.send(call.peer, Message::Mended { request: call.request, accepted });
     }
 
     /// Lets the exchange go on to the next branch that differs.
-    pub(super) fn on_mended(&mut self, from: NodeId, sequence: u32) {
-        self.anti_entropy.exchange.on_mended(from, sequence);
+    pub(super) fn on_mended(&mut self, call: Call) {
+        self.anti_entropy.exchange.on_mended(call.peer, call.request.sequence);
     }
 
     /// Merges versions as a write does: vector clocks decide which stay (§4.4). Returns false if this
     /// node is out of room. A key that has too many siblings does not count, as others still fit.
-    fn merge_records(
-        &mut self,
-        from: NodeId,
-        request: RequestId,
-        records: &Chunk,
-        out: &mut Outbox,
-    ) -> bool {
-        let cause = Cause::message(Mechanism::AntiEntropy, request, from);
+    fn merge_records(&mut self, call: Call, records: &Chunk, out: &mut Outbox) -> bool {
+        let cause = Cause::message(Mechanism::AntiEntropy, call.request, call.peer);
         let mut has_room = true;
         for (key, record) in records {
-            let partition = self.ring().partition_of(key.position());
+            let (ring, partition) = (self.ring(), self.ring().partition_of(key.position()));
             // The membership may have changed since the exchange began.
-            if !self.ring().is_home(partition, self.id) || !self.ring().is_home(partition, from) {
+            if !ring.is_home(partition, self.id) || !ring.is_home(partition, call.peer) {
                 continue;
             }
             let writes_before = out.writes.len();
             has_room &=
                 self.store_own(key, record, &cause, out) || self.is_unmergeable(key, record);
             if out.writes.len() > writes_before {
-                out.notice(|| Notice::RecordMended { from, key: key.clone() });
+                out.notice(|| Notice::RecordMended { from: call.peer, key: key.clone() });
             }
         }
         has_room

@@ -12,15 +12,13 @@
 //! ensure that only if 2R > N. So where R + W > N promises an overlap, the reply also waits until
 //! N − R + 1 replicas hold it.
 
-use crate::base::id::{NodeId, RequestId};
-use crate::base::time::Instant;
 use crate::node::Node;
 use crate::node::get::Read;
 use crate::node::quorum::{Quorum, refuse};
 use crate::protocol::config::Config;
-use crate::protocol::coordinator::get::Phase;
+use crate::protocol::coordinator::get::{Phase, Response};
 use crate::protocol::coordinator::write_back::WriteBack;
-use crate::protocol::message::{Durability, FailureReason, Message, Origin, Outbox};
+use crate::protocol::message::{Durability, FailureReason, Origin, Outbox};
 
 impl Node {
     /// Returns whether enough replicas appear to be up to hold a read's result. Otherwise refuses
@@ -50,7 +48,7 @@ impl Node {
     /// Fixes the result of a read that has its R responses, and holds the reply back.
     #[cold]
     pub(super) fn begin_write_back(&self, Read { op, partition, .. }: &mut Read) {
-        let result = op.merged().clone().expect("only versions are written back");
+        let result = op.merged.clone().expect("only versions are written back");
         let replicas = self.ring().homes(*partition);
         let read = op.responders().filter(|node| replicas.contains(node)).collect();
         let holders_min = holders_min(&self.config, replicas.len(), op.tally.need());
@@ -66,36 +64,17 @@ impl Node {
                 out.durability = Durability::Everything;
             }
             if self.send_repair(read, stale, &result, out) {
-                read.op.on_repaired(stale.node);
+                read.op.on_response(stale.node, Response::Repaired);
             }
         }
     }
 
-    /// Responds to a repair. If that is a blocking one, the response promises a durable copy.
-    pub(super) fn acknowledge_repair(
-        &self,
-        to: NodeId,
-        request: RequestId,
-        is_stored: bool,
-        out: &mut Outbox,
-    ) {
+    /// Returns whether to acknowledge a repair. For a blocking one, that promises a durable copy.
+    pub(super) fn may_acknowledge(&self, is_stored: bool, out: &mut Outbox) -> bool {
         if self.config.is_repair_blocking() {
             out.durability = Durability::Everything;
         }
-        if is_stored || !self.config.is_repair_blocking() {
-            out.send(to, Message::Repaired { request });
-        }
-    }
-
-    #[cold]
-    pub(super) fn on_repaired(
-        &mut self,
-        now: Instant,
-        from: NodeId,
-        request: RequestId,
-        out: &mut Outbox,
-    ) {
-        self.update_read(now, request, out, |_, read, _| read.op.on_repaired(from));
+        is_stored || !self.config.is_repair_blocking()
     }
 }
 

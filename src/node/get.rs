@@ -22,7 +22,9 @@ use crate::node::Node;
 use crate::node::quorum::{Quorum, answer, refuse, watch_trip};
 use crate::node::recovery::prune;
 use crate::protocol::config::ReadRepair;
-use crate::protocol::coordinator::get::{Decision, Facts, GetOp, Phase, Stale, has_value};
+use crate::protocol::coordinator::get::{
+    Decision, Facts, GetOp, Phase, Response, Stale, has_value,
+};
 use crate::protocol::coordinator::table::{Kind, Places, Running};
 use crate::protocol::coordinator::tally::Tally;
 use crate::protocol::message::{Cause, Mechanism, Message, Notice, Origin, Outbox, Replica, Reply};
@@ -40,6 +42,8 @@ pub(super) struct Get {
 
 /// A read that this node coordinates, borrowed from its table of requests.
 pub(super) struct Read<'r> {
+    /// The time of the input that is being handled.
+    pub now: Instant,
     pub request: RequestId,
     pub origin: Origin,
     pub deadline: Instant,
@@ -81,9 +85,7 @@ impl Node {
             out.send(replica.node, Message::Fetch { request, key, stands_in_for });
         }
         if replicas.iter().any(|replica| replica.node == self.id) {
-            self.update_read(now, request, out, |node, read, out| {
-                node.read_locally(now, read, out)
-            });
+            self.update_read(now, request, out, Node::read_locally);
         }
     }
 
@@ -114,14 +116,14 @@ impl Node {
 
     /// Adds the coordinator's own versions to its read, like any other response.
     #[inline]
-    fn read_locally(&mut self, now: Instant, read: &mut Read, out: &mut Outbox) {
+    fn read_locally(&mut self, read: &mut Read, out: &mut Outbox) {
         self.flush_for_blocking_read(out);
-        let held = self.held(read.key);
-        let counted = match self.view().is_refilling() && !has_value(&held) {
-            false => read.op.on_versions(self.id, held),
-            true => read.op.on_refilling(self.id, held),
+        let response = match self.held(read.key) {
+            held if self.view().is_refilling() && !has_value(&held) => Response::Refilling(held),
+            held => Response::Versions(held),
         };
-        self.note_counted(now, read, counted, out);
+        let counted = read.op.on_response(self.id, response);
+        self.note_counted(read, counted, out);
     }
 
     /// Adds another node's response to its read.
@@ -130,38 +132,36 @@ impl Node {
         now: Instant,
         from: NodeId,
         request: RequestId,
-        siblings: Option<Record>,
+        response: Response,
         out: &mut Outbox,
     ) {
         self.update_read(now, request, out, |node, read, out| {
-            let counted = read.op.on_versions(from, siblings);
-            node.note_counted(now, read, counted, out);
+            let counted = read.op.on_response(from, response);
+            node.note_counted(read, counted, out);
         });
     }
 
     /// Carries out the read's decisions until it must wait or is over. Returns the last decision.
-    fn advance(&mut self, now: Instant, read: &mut Read, out: &mut Outbox) -> Decision {
+    fn advance(&mut self, read: &mut Read, out: &mut Outbox) -> Decision {
         loop {
-            let has_new_suspects = &|| !self.new_suspects(now, read).is_empty();
+            let has_new_suspects = &|| !self.new_suspects(read).is_empty();
             let facts = Facts { config: &self.config, primaries: read.primaries, has_new_suspects };
             match read.op.decide(&facts) {
-                Decision::Reply => self.reply(now, read, out),
+                Decision::Reply => self.reply(read, out),
                 Decision::Repair => self.repair(read, out),
                 last @ (Decision::Wait | Decision::End | Decision::Restart) => return last,
                 Decision::Fail(failure) => {
                     self.note_silent_replicas(read);
-                    self.watch_answer(now, read.origin, read.deadline, out);
+                    self.watch_answer(read.now, read.origin, read.deadline, out);
                     answer(read.origin, Reply::Failed(failure).into(), out);
                     return Decision::End;
                 }
-                Decision::AskFallback(failed) => self.ask_fallback(now, read, failed, out),
-                Decision::AskSuccessor(failed, node) => {
-                    self.ask_successor(now, read, failed, node, out);
-                }
-                Decision::AskNewSuspects => self.ask_new_suspects(now, read, out),
+                Decision::AskFallback(failed) => self.ask_fallback(read, failed, out),
+                Decision::AskSuccessor(old, new) => self.ask_successor(read, old, new, out),
+                Decision::AskNewSuspects => self.ask_new_suspects(read, out),
                 Decision::CountEmpty(node) => {
                     let counted = read.op.count(node, None);
-                    self.note_counted(now, read, counted, out);
+                    self.note_counted(read, counted, out);
                 }
                 Decision::BeginWriteBack => self.begin_write_back(read),
                 Decision::WriteBack => self.write_back(read, out),
@@ -172,7 +172,7 @@ impl Node {
     /// Replies with every version that no other supersedes. The context covers them all, so the
     /// client's next write will supersede them (§4.4).
     #[inline]
-    fn reply(&mut self, now: Instant, read: &mut Read, out: &mut Outbox) {
+    fn reply(&mut self, read: &mut Read, out: &mut Outbox) {
         let result = read.op.result();
         let clock = result.map_or_else(Clock::default, |result| result.clock());
         // The client's next write goes to the node that responded fastest (§5).
@@ -184,7 +184,7 @@ impl Node {
             siblings = siblings.map(|all| all.without_tombstones().unwrap_or(all));
         }
         read.op.phase = Phase::Replied;
-        self.watch_answer(now, read.origin, read.deadline, out);
+        self.watch_answer(read.now, read.origin, read.deadline, out);
         answer(read.origin, Reply::Got { siblings, context }.into(), out);
     }
 
@@ -193,7 +193,7 @@ impl Node {
     #[inline]
     fn repair(&mut self, read: &mut Read, out: &mut Outbox) {
         let stale = read.op.take_stale();
-        let Some(merged) = read.op.merged() else { return };
+        let Some(merged) = &read.op.merged else { return };
         if !merged.fits() {
             // No message could carry it, so the key is reported to the operator instead.
             if self.is_home_of(read.key) {
@@ -237,75 +237,48 @@ impl Node {
     ) {
         let cause = Cause::message(Mechanism::ReadRepair, request, from);
         let is_stored = self.is_home_of(key) && self.store_own(key, record, &cause, out);
-        self.acknowledge_repair(from, request, is_stored, out);
-    }
-
-    /// Adds the response of a replica that is refilling a lost disk, and has at most tombstones (D30).
-    pub(super) fn on_refilling(
-        &mut self,
-        now: Instant,
-        from: NodeId,
-        request: RequestId,
-        deleted: Option<Record>,
-        out: &mut Outbox,
-    ) {
-        self.update_read(now, request, out, |node, read, out| {
-            let counted = read.op.on_refilling(from, deleted);
-            node.note_counted(now, read, counted, out);
-        });
+        if self.may_acknowledge(is_stored, out) {
+            out.send(from, Message::Repaired { request });
+        }
     }
 
     /// Asks the next healthy node of the preference list in place of one that has failed (§4.6).
     #[cold]
-    fn ask_fallback(&mut self, now: Instant, read: &mut Read, failed: Replica, out: &mut Outbox) {
+    fn ask_fallback(&mut self, read: &mut Read, failed: Replica, out: &mut Outbox) {
         let uses_fallbacks = self.config.quorum.counts_stand_ins();
         let is_asked = |node| read.op.tally.is_asked(node);
         let primaries = Some(&**read.primaries);
         match self.next_healthy(read.partition, primaries, uses_fallbacks, failed, &is_asked) {
-            Some(next) => self.fetch_instead(now, read, failed, next, out),
+            Some(next) => self.fetch_instead(read, failed, next, out),
             None => read.op.on_replaced(None),
         }
     }
 
     /// Asks the node that has become a primary replica in place of a former one (§4.9).
     #[cold]
-    fn ask_successor(
-        &mut self,
-        now: Instant,
-        read: &mut Read,
-        former: Replica,
-        node: NodeId,
-        out: &mut Outbox,
-    ) {
-        let slot = read.primaries.iter_mut().find(|slot| **slot == Some(former.node));
+    fn ask_successor(&mut self, read: &mut Read, old: Replica, node: NodeId, out: &mut Outbox) {
+        let slot = read.primaries.iter_mut().find(|slot| **slot == Some(old.node));
         *slot.expect("only a primary replica has a successor") = Some(node);
-        self.fetch_instead(now, read, former, Replica { node, stands_in_for: None }, out);
+        self.fetch_instead(read, old, Replica { node, stands_in_for: None }, out);
     }
 
-    fn fetch_instead(
-        &mut self,
-        now: Instant,
-        read: &mut Read,
-        failed: Replica,
-        next: Replica,
-        out: &mut Outbox,
-    ) {
+    fn fetch_instead(&mut self, read: &mut Read, failed: Replica, next: Replica, out: &mut Outbox) {
         let request = read.request;
         out.notice(|| Notice::Replaced { request, silent: failed.node, by: next });
         read.op.on_replaced(Some(next));
         if next.node == self.id {
-            return self.read_locally(now, read, out);
+            return self.read_locally(read, out);
         }
-        self.requests.wait_for(request.sequence, next.node, now + self.patience(next.node));
+        self.requests.wait_for(request.sequence, next.node, read.now + self.patience(next.node));
         let stands_in_for = self.asked_as(read.partition, &next);
         out.send(next.node, Message::Fetch { request, key: read.key.clone(), stands_in_for });
     }
 
     /// Measures the round trip of a response that counts, and reports it to observers.
     #[inline]
-    fn note_counted(&mut self, now: Instant, read: &Read, node: Option<Replica>, out: &mut Outbox) {
+    fn note_counted(&mut self, read: &Read, node: Option<Replica>, out: &mut Outbox) {
         if let Some(replica) = node {
-            watch_trip(&self.config, &mut self.trips, replica, read.deadline, now);
+            watch_trip(&self.config, &mut self.trips, replica, read.deadline, read.now);
             out.notice(|| Notice::Acknowledged { request: read.request, replica });
         }
     }
@@ -323,32 +296,26 @@ impl Node {
         let Some(sequence) = self.own_sequence(request) else { return false };
         // The running requests are lent out, so that the node and the read can both be changed.
         let mut lent = self.requests.lend();
-        let Some(&mut Running {
-            origin,
-            deadline,
-            ref key,
-            partition,
-            homes: ref mut primaries,
-            kind: Kind::Get(ref mut op),
-        }) = lent.get_mut(lent.number_of(sequence))
-        else {
-            self.requests.take_back(lent);
-            return false;
-        };
-        let mut read = Read { request, origin, deadline, key, partition, primaries, op };
-        update(self, &mut read, out);
-        let last = self.advance(now, &mut read, out);
-        let again = (last == Decision::Restart).then(|| {
-            let r = Some(op.tally.need() as u32);
-            Get { origin, deadline, key: key.clone(), r, trusts_fallbacks: op.trusts_fallbacks }
-        });
+        let (mut last, mut again) = (None, None);
+        if let Some(running) = lent.get_mut(lent.number_of(sequence))
+            && let Running { origin, deadline, partition, .. } = *running
+            && let Running { kind: Kind::Get(op), key, homes: primaries, .. } = running
+        {
+            let mut read = Read { now, request, origin, deadline, key, partition, primaries, op };
+            update(self, &mut read, out);
+            last = Some(self.advance(&mut read, out));
+            if last == Some(Decision::Restart) {
+                let (r, trusts_fallbacks) = (Some(op.tally.need() as u32), op.trusts_fallbacks);
+                again = Some(Get { origin, deadline, key: key.clone(), r, trusts_fallbacks });
+            }
+        }
         self.requests.take_back(lent);
-        if last != Decision::Wait {
+        if matches!(last, Some(Decision::End | Decision::Restart)) {
             self.requests.end(sequence);
         }
         if let Some(get) = again {
             self.coordinate_get(now, get, out);
         }
-        true
+        last.is_some()
     }
 }

@@ -14,9 +14,10 @@
 //! is lost or refused.
 
 use crate::base::blob::Key;
-use crate::base::id::{NodeId, RequestId};
+use crate::base::id::NodeId;
 use crate::data::version::Record;
 use crate::node::Node;
+use crate::node::background::Call;
 use crate::node::stamp::highest_counter;
 use crate::protocol::handoff::{Delivery, Handoff};
 use crate::protocol::message::{Asks, Cause, Durability, Mechanism, Message, Notice, Outbox};
@@ -81,21 +82,21 @@ impl Node {
     /// At the target: merges the versions into its own store. Returns whether it has accepted them.
     pub(super) fn on_handoff(
         &mut self,
-        from: NodeId,
-        request: RequestId,
-        (key, siblings): (&Key, &Record),
+        call: Call,
+        key: &Key,
+        siblings: &Record,
         out: &mut Outbox,
     ) -> bool {
-        let cause = Cause::message(Mechanism::Handoff, request, from);
+        let cause = Cause::message(Mechanism::Handoff, call.request, call.peer);
         let is_replica = self.is_home_of(key);
         let accepted = is_replica && self.store_own(key, siblings, &cause, out);
         // The sender will delete its copy, so the response waits until this one is on disk.
         out.durability = Durability::Everything;
-        out.send(from, Message::HandedOver { request, accepted });
+        out.send(call.peer, Message::HandedOver { request: call.request, accepted });
         if !is_replica {
             // The membership has changed, and the sender must learn who the replicas are now.
             out.send(
-                from,
+                call.peer,
                 Message::View { view: self.membership.view().clone(), asks: Asks::News },
             );
         } else if !accepted {

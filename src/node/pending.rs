@@ -62,30 +62,14 @@ impl Node {
         }
     }
 
-    /// Continues a put with pending replicas after one of its nodes has sent a newer view.
-    pub(super) fn on_pending_outdated(
+    /// Sends a put to the first current or pending replica that has not been asked yet.
+    pub(super) fn ask_listed(
         &mut self,
         now: Instant,
         sequence: u32,
-        refused: Replica,
+        old: Replica,
         out: &mut Outbox,
     ) {
-        let Some(Running { kind: Kind::Put(op), partition, .. }) = self.requests.get_mut(sequence)
-        else {
-            return;
-        };
-        // The copy of a pending replica that the new view does not list will be passed on, so a
-        // later read need not meet it.
-        let ring = self.membership.view().ring();
-        let asked: Replicas = op.tally.asked().collect();
-        let unlisted = asked.iter().filter(|one| !ring.concerns(*partition, one.node));
-        let withdrawn = unlisted.filter_map(|one| op.tally.withdraw(one.node));
-        let failed: Replicas = std::iter::once(refused).chain(withdrawn).collect();
-        failed.into_iter().for_each(|one| self.ask_next_listed(now, sequence, one, out));
-    }
-
-    /// Sends a put to the first current or pending replica that has not been asked yet.
-    fn ask_next_listed(&mut self, now: Instant, sequence: u32, failed: Replica, out: &mut Outbox) {
         let Some(Running { kind: Kind::Put(op), partition, .. }) = self.requests.get_mut(sequence)
         else {
             return;
@@ -93,7 +77,7 @@ impl Node {
         let ring = self.membership.view().ring();
         let mut nodes = ring.homes(*partition).iter().chain(ring.targets(*partition));
         if let Some(&node) = nodes.find(|&&node| !op.tally.is_asked(node)) {
-            self.ask_instead(now, sequence, failed, Replica { node, stands_in_for: None }, out);
+            self.ask_instead(now, sequence, old, Replica { node, stands_in_for: None }, out);
         }
     }
 }

@@ -97,7 +97,7 @@ impl Node {
 
         let tally = Tally::new(need as usize, self.rule_for(partition, replicas), replicas);
         let durable = self.durable_replica(replicas);
-        let kind = Kind::Put(PutOp::new(tally, version, record.clone(), durable));
+        let kind = Kind::Put(PutOp { tally, version, record: record.clone(), durable });
         let homes = self.places(partition);
         let running = Running { origin, key: key.clone(), partition, homes, deadline, kind };
         let sequence = self.begin(now, running, need, replicas, out);

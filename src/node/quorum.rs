@@ -332,7 +332,13 @@ impl Node {
         };
         let Some(refused) = op.tally.on_refusal(from) else { return };
         if !op.tally.has_quorum() && homes.iter().flatten().count() < op.tally.need() {
-            self.on_pending_outdated(now, sequence, refused, out);
+            // The put counts on pending replicas (D31). If the new view does not list one, its copy
+            // will be passed on, so a later read need not meet it.
+            let asked: Replicas = op.tally.asked().collect();
+            let unlisted = asked.iter().filter(|one| !mine.ring().concerns(*partition, one.node));
+            let withdrawn = unlisted.filter_map(|one| op.tally.withdraw(one.node));
+            let failed: Replicas = std::iter::once(refused).chain(withdrawn).collect();
+            failed.into_iter().for_each(|one| self.ask_listed(now, sequence, one, out));
         } else if let Some((slot, node)) = successor(*partition, homes, &op.tally) {
             homes[slot] = Some(node);
             self.ask_instead(now, sequence, refused, Replica { node, stands_in_for: None }, out);
@@ -345,7 +351,7 @@ impl Node {
     pub(super) fn on_request_over(&mut self, now: Instant, sequence: u32, out: &mut Outbox) {
         let request = self.request_id(sequence);
         if self.prolong(now, sequence)
-            || self.update_read(now, request, out, |_, read, _| read.op.on_timeout())
+            || self.update_read(now, request, out, |_, read, _| read.op.is_overdue = true)
         {
             return;
         }

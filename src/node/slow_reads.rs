@@ -1,14 +1,4 @@
 //! What a coordinator knows about slow replicas, so that no read takes them for empty ones (D33).
-//!
-//! ```text
-//!   coordinator      slow replica     fallback node
-//!        │── Fetch ───────▶│                │
-//!        │   replica timeout                │
-//!        │── Fetch ────────────────────────▶│
-//!        │◀───────────── Fetched: nothing ──│   set aside
-//!        │◀────── Fetched ─│                │   both count toward R
-//! ```
-//!
 //! `GetOp::decide_not_found` says when a read without a value may reply.
 
 use std::collections::VecDeque;
@@ -40,17 +30,17 @@ pub(super) struct SlowReads {
 impl Node {
     /// Returns the primary replicas that a read has skipped, but that have been suspected for less
     /// than a request timeout. They may merely have paused.
-    pub(super) fn new_suspects(&self, now: Instant, read: &Read) -> Vec<NodeId> {
+    pub(super) fn new_suspects(&self, read: &Read) -> Vec<NodeId> {
         let grace = self.config.request_timeout;
-        let is_new = |&(_, why, since): &_| why == Suspicion::Silent && now < since + grace;
+        let is_new = |&(_, why, since): &_| why == Suspicion::Silent && read.now < since + grace;
         let is_skipped =
             |&node: &NodeId| read.primaries.contains(&Some(node)) && !read.op.tally.is_asked(node);
         self.view().suspects().filter(is_new).map(|(node, ..)| node).filter(is_skipped).collect()
     }
 
     #[cold]
-    pub(super) fn ask_new_suspects(&self, now: Instant, read: &mut Read, out: &mut Outbox) {
-        for node in self.new_suspects(now, read) {
+    pub(super) fn ask_new_suspects(&self, read: &mut Read, out: &mut Outbox) {
+        for node in self.new_suspects(read) {
             read.op.tally.ask(Replica { node, stands_in_for: None });
             // It has its fallback node already, and read repair must not wait for it.
             read.op.tally.on_deadline(node);
@@ -63,7 +53,7 @@ impl Node {
     #[cold]
     pub(super) fn note_silent_replicas(&mut self, Read { origin, op, .. }: &Read) {
         if self.config.follows(Rule::AwaitSlowReplicas)
-            && !has_value(op.merged())
+            && !has_value(&op.merged)
             && op.tally.awaits_primary()
         {
             let failures = &mut self.slow_reads.failures;

@@ -1,15 +1,6 @@
 //! Comparing replicas (§4.7): "two nodes exchange the root of the Merkle tree corresponding to the
 //! key ranges that they host in common", and then walk down where they differ.
-//!
-//! ```text
-//!   asker ── Compare ───▶ home        hashes: first the roots of all partitions in common
-//!   asker ◀─ Differing ── home        which of them are others there
-//!     … the same again, one level down, to the leaves
-//!   asker ── Keys ──────▶ home        on leaves that differ: point and hash of each record
-//!   asker ◀─ Different ── home        records that differ there, and which are wanted
-//!   asker ── Wanted ────▶ home        those
-//!   asker ◀─ Mended ───── home
-//! ```
+//! `node/antientropy.rs` shows the messages.
 //!
 //! The asker alone remembers how far they are; whoever answers looks at what it keeps. There is
 //! one exchange at a time, and it goes depth first, so what is left to do stays short.
@@ -299,7 +290,7 @@ impl AntiEntropy {
         Some(Step::Compare(hashes, ranges))
     }
 
-    fn is_waiting_for(&self, from: NodeId, sequence: u32) -> bool {
+    pub(crate) fn is_waiting_for(&self, from: NodeId, sequence: u32) -> bool {
         let is_number = |(waiting, _)| waiting == sequence;
         self.with == Some(from) && self.waiting.is_some_and(is_number)
     }
@@ -350,11 +341,6 @@ impl AntiEntropy {
             }
         }
         are_roots.then_some(Roots { compared: hashes.len(), differing: found, bytes })
-    }
-
-    /// The other's partitions are other ranges: nothing comes of the exchange.
-    pub fn on_incomparable(&mut self, from: NodeId, sequence: u32) {
-        self.abandon(from, sequence);
     }
 
     fn add_leaves(&mut self, Branch { partition, at }: Branch) {
@@ -548,9 +534,9 @@ mod tests {
         assert_eq!(asker.deadline_of(B, number), Some(LATER));
         assert_eq!(asker.deadline_of(NodeId(2), number), None);
         assert_eq!(asker.deadline_of(B, number + 1), None);
-        asker.on_incomparable(NodeId(2), number);
+        asker.abandon(NodeId(2), number);
         assert!(asker.is_waiting(), "somebody else");
-        asker.on_incomparable(B, number);
+        asker.abandon(B, number);
         assert!(asker.is_idle());
     }
 

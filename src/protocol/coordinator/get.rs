@@ -33,6 +33,16 @@ pub(crate) enum Phase {
     Replied,
 }
 
+/// What a node tells the coordinator of a read.
+pub(crate) enum Response {
+    /// Its versions of the key. `None` is "not found".
+    Versions(Option<Record>),
+    /// It is refilling a lost disk, and has at most tombstones of the key (D30).
+    Refilling(Option<Record>),
+    /// It has stored a repair.
+    Repaired,
+}
+
 /// What a coordinator does next about a read.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Decision {
@@ -86,12 +96,13 @@ pub struct GetOp {
     /// The responses that count, in the order in which they were counted. `None` is "not found".
     responses: SmallVec<(NodeId, Option<Record>), 4>,
     /// Their versions, without those that another one supersedes.
-    merged: Option<Record>,
+    pub(crate) merged: Option<Record>,
     /// How many of the responses read repair has seen.
     repaired: usize,
     /// The node that has yet to be replaced.
     dropout: Option<Dropout>,
-    is_overdue: bool,
+    /// Whether the request timeout has passed.
+    pub(crate) is_overdue: bool,
     /// Whether "not found" needs the primary replicas (D33).
     needs_primaries: bool,
     /// Whether the client accepts "not found" from fallback nodes alone.
@@ -119,12 +130,27 @@ impl GetOp {
         }
     }
 
-    /// Merges a node's versions, and returns the node if its response counts now.
-    pub(crate) fn on_versions(&mut self, node: NodeId, held: Option<Record>) -> Option<Replica> {
-        if held.is_none() && self.postpone(node) {
-            return None;
+    /// Records a response, and returns its node if it counts toward R now.
+    #[inline]
+    pub(crate) fn on_response(&mut self, node: NodeId, response: Response) -> Option<Replica> {
+        match response {
+            Response::Versions(None) if self.postpone(node) => {}
+            Response::Versions(held) => return self.count(node, held),
+            Response::Refilling(deleted) => {
+                if !self.refilling.contains(&node) {
+                    self.refilling.push(node);
+                }
+                // Tombstones count at once, because they may supersede another replica's value.
+                if deleted.is_some() {
+                    return self.count(node, deleted);
+                }
+                // No fallback node is asked instead, because that would not have the key either.
+                self.tally.on_refilling(node);
+            }
+            Response::Repaired if let Phase::Repairing(it) = &mut self.phase => it.on_held(node),
+            Response::Repaired => {}
         }
-        self.count(node, held)
+        None
     }
 
     /// Counts a response toward R, unless it is a duplicate or the node was never asked.
@@ -137,11 +163,8 @@ impl GetOp {
             (_, None) => {}
         }
         self.responses.push((node, held));
-        if self.needs_primaries
-            && matches!(self.phase, Phase::Collecting)
-            && self.tally.has_quorum()
-            && !has_value(&self.merged)
-        {
+        let is_enough = matches!(self.phase, Phase::Collecting) && self.tally.has_quorum();
+        if self.needs_primaries && is_enough && !has_value(&self.merged) {
             self.phase = Phase::AwaitingPrimaries;
         }
         Some(replica)
@@ -151,14 +174,12 @@ impl GetOp {
     /// or is over.
     #[inline]
     pub(crate) fn decide(&self, facts: &Facts) -> Decision {
-        let tally = &self.tally;
+        let (tally, responses) = (&self.tally, self.responses.len());
         match &self.phase {
             _ if let Some(decision) = self.decide_replacement(facts) => decision,
             Phase::Collecting if tally.has_quorum() => self.decide_reply(facts),
             Phase::AwaitingPrimaries if has_value(&self.merged) => self.decide_reply(facts),
-            Phase::Repairing(repair) if repair.handled < self.responses.len() => {
-                Decision::WriteBack
-            }
+            Phase::Repairing(repair) if repair.handled < responses => Decision::WriteBack,
             Phase::Repairing(repair) if repair.missing() == 0 => Decision::Reply,
             _ if let Some(node) = self.countable(facts) => Decision::CountEmpty(node),
             Phase::AwaitingPrimaries => self.decide_not_found(facts),
@@ -167,9 +188,7 @@ impl GetOp {
                 timeout(repair.needed(), repair.needed() - repair.missing())
             }
             Phase::Collecting | Phase::Repairing(_) => Decision::Wait,
-            Phase::Replied if self.repaired < self.responses.len() && !tally.is_waiting() => {
-                Decision::Repair
-            }
+            Phase::Replied if self.repaired < responses && !tally.is_waiting() => Decision::Repair,
             Phase::Replied if tally.is_unanimous() || self.is_overdue => Decision::End,
             // A replica that responds late is repaired then.
             Phase::Replied => Decision::Wait,
@@ -187,18 +206,16 @@ impl GetOp {
 
     /// Decides a read that has R responses but no value. It says "not found" only if it knows (D33).
     fn decide_not_found(&self, facts: &Facts) -> Decision {
-        let tally = &self.tally;
-        let responded = tally.answered_primaries(&[]);
+        let (tally, has_new_suspects) = (&self.tally, facts.has_new_suspects);
+        let has_primary = tally.answered_primaries(&[]) > 0;
         let not_refilling = tally.answered_primaries(&self.refilling);
         let not_found = self.decide_reply(facts);
         match (self.is_overdue, tally.awaits_primary()) {
             (false, true) => Decision::Wait,
             _ if self.trusts_fallbacks => not_found,
             // Every primary replica that was asked has responded, and there is at least one.
-            (false, false) if responded > 0 && (facts.has_new_suspects)() => {
-                Decision::AskNewSuspects
-            }
-            (false, false) if responded > 0 => not_found,
+            (false, false) if has_primary && has_new_suspects() => Decision::AskNewSuspects,
+            (false, false) if has_primary => not_found,
             // A fallback node may still return a hinted replica.
             (false, false) if tally.may_get_answer() => Decision::Wait,
             (true, _) if not_refilling >= tally.need() => not_found,
@@ -261,24 +278,6 @@ impl GetOp {
         true
     }
 
-    /// Sets aside the "not found" of a refilling replica. No fallback node is asked in its place,
-    /// because that would not have the key either. Tombstones count at once, because they may
-    /// supersede another replica's value. Returns the node if its response counts now.
-    pub(crate) fn on_refilling(
-        &mut self,
-        node: NodeId,
-        deleted: Option<Record>,
-    ) -> Option<Replica> {
-        if !self.refilling.contains(&node) {
-            self.refilling.push(node);
-        }
-        if deleted.is_none() {
-            self.tally.on_refilling(node);
-            return None;
-        }
-        self.count(node, deleted)
-    }
-
     /// Records that a node has missed its replica timeout. Returns whether it was still awaited.
     pub(crate) fn on_silence(&mut self, node: NodeId) -> bool {
         self.dropout = self.tally.on_deadline(node).map(Dropout::Silent);
@@ -295,21 +294,6 @@ impl GetOp {
     pub(crate) fn on_replaced(&mut self, next: Option<Replica>) {
         self.dropout = None;
         next.into_iter().for_each(|next| self.tally.ask(next));
-    }
-
-    /// Records that a replica has acknowledged a repair.
-    pub(crate) fn on_repaired(&mut self, node: NodeId) {
-        if let Phase::Repairing(repair) = &mut self.phase {
-            repair.on_held(node);
-        }
-    }
-
-    pub(crate) fn on_timeout(&mut self) {
-        self.is_overdue = true;
-    }
-
-    pub(crate) fn merged(&self) -> &Option<Record> {
-        &self.merged
     }
 
     /// Returns the versions that the reply is made from.

@@ -14,9 +14,3 @@ pub struct PutOp {
     /// Who is asked for a durable write, while others may buffer theirs (§6.1).
     pub durable: Option<NodeId>,
 }
-
-impl PutOp {
-    pub fn new(tally: Tally, version: Version, record: Record, durable: Option<NodeId>) -> PutOp {
-        PutOp { tally, version, record, durable }
-    }
-}

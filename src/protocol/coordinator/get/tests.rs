@@ -81,16 +81,16 @@ impl Read {
         let value = |counter| record(&[(A, counter)], Content::default());
         let (op, tombstone) = (&mut self.op, record(&[(A, 3)], Content::tombstone()));
         match event {
-            Value(node) => _ = op.on_versions(node, value(1)),
-            Newer(node) => _ = op.on_versions(node, value(2)),
-            Deleted(node) => _ = op.on_versions(node, tombstone),
-            Empty(node) => _ = op.on_versions(node, None),
-            Refilling(node) => _ = op.on_refilling(node, None),
-            RefillingDeleted(node) => _ = op.on_refilling(node, tombstone),
+            Value(node) => _ = op.on_response(node, Response::Versions(value(1))),
+            Newer(node) => _ = op.on_response(node, Response::Versions(value(2))),
+            Deleted(node) => _ = op.on_response(node, Response::Versions(tombstone)),
+            Empty(node) => _ = op.on_response(node, Response::Versions(None)),
+            Refilling(node) => _ = op.on_response(node, Response::Refilling(None)),
+            RefillingDeleted(node) => _ = op.on_response(node, Response::Refilling(tombstone)),
             Silent(node) => _ = op.on_silence(node),
             NotReplica(node, successor) => op.on_not_replica(node, successor),
-            Repaired(node) => op.on_repaired(node),
-            Timeout => op.on_timeout(),
+            Repaired(node) => _ = op.on_response(node, Response::Repaired),
+            Timeout => op.is_overdue = true,
         }
     }
 
@@ -113,7 +113,7 @@ impl Read {
             }
             CountEmpty(node) => _ = op.count(node, None),
             BeginWriteBack => {
-                let (result, read) = (op.merged().clone().unwrap(), op.responders().collect());
+                let (result, read) = (op.merged.clone().unwrap(), op.responders().collect());
                 op.phase = Phase::Repairing(Box::new(WriteBack::new(result, read, 0)));
             }
             Decision::WriteBack => _ = op.take_unwritten(&[A, B, C]),
@@ -236,9 +236,9 @@ fn a_blocking_read_returns_its_fixed_result_whatever_arrives_later() {
 #[test]
 fn the_result_has_every_version_that_no_other_supersedes() {
     let mut op = Read::new().op;
-    op.on_versions(A, record(&[(A, 1)], Content::default()));
-    op.on_versions(B, record(&[(A, 2)], Content::default()));
-    op.on_versions(C, record(&[(A, 1), (B, 1)], Content::default()));
+    op.count(A, record(&[(A, 1)], Content::default()));
+    op.count(B, record(&[(A, 2)], Content::default()));
+    op.count(C, record(&[(A, 1), (B, 1)], Content::default()));
     assert_eq!(op.result().map(|result| result.versions().len()), Some(2));
 }
 
