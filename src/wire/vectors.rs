@@ -1,5 +1,5 @@
 //! The frames under `tests/fixtures/vectors`, read in this engine: the very table that is asserted
-//! natively. `tests/rust/vectors/main.rs` writes them.
+//! natively. `tests/rust/vectors/mod.rs` writes them.
 
 use std::collections::BTreeMap;
 

@@ -1,7 +1,7 @@
 //! The golden digests: every scenario ends in the same digest, on every engine.
 //!
 //! The tables are also asserted under Node and in the browsers. If a change of behaviour changes a
-//! digest, give the reason in the commit, and run `GOLDEN=write cargo test --test golden`.
+//! digest, give the reason in the commit, and run `GOLDEN=write cargo test --test native golden::`.
 
 use std::collections::BTreeMap;
 use std::fs;

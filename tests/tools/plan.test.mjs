@@ -128,6 +128,10 @@ test('the unit tests that the quick tier skips are those that a later tier selec
 });
 
 test('a Rust test that no program of Cargo.toml contains is an error', () => {
-  assert.match(commands(['tests/rust/host/kept.rs'])[0].cargo.join(' '), / --test=host$/);
+  assert.deepEqual(commands(['tests/rust/host/kept.rs', 'tests/rust/allocation/wire.rs']), [
+    { cargo: ['test', '--test=native'], filter: ['host::kept::'] },
+    { cargo: ['test', '--test=allocation'] },
+  ]);
+  assert.throws(() => commands(['tests/rust/new.rs']), /belongs to no test program/);
   assert.throws(() => commands(['docs/examples/new.rs']), /belongs to no test program/);
 });

@@ -10,9 +10,6 @@ import { demandCargoTool } from '../provision/cargotools.mjs';
 const RUST_FILES = ['data', 'protocol', 'node', 'host', 'sim/history', 'sim/search']
   .map((folder) => `src/${folder}/**`)
   .concat('src/sim/scenario/tokens.rs');
-const RUST_TESTS = ['host', 'conformance', 'properties', 'scenarios', 'golden', 'search']
-  .concat('bad_input', 'simulation')
-  .map((name) => `--test=${name}`);
 
 /**
  * Runs both tools, or the named one with further arguments. Arguments alone go to cargo-mutants.
@@ -31,7 +28,7 @@ async function cargoMutants(args) {
   const files = RUST_FILES.map((file) => `--file=${file}`);
   const excluded = ['--exclude=**/*tests.rs', '--exclude=**/tests/**'];
   const options = ['--no-shuffle', '--output=target/mutants'];
-  const tests = ['--lib', ...RUST_TESTS].map((option) => `--cargo-arg=${option}`);
+  const tests = ['--lib', '--test=native'].map((option) => `--cargo-arg=${option}`);
   return status(program, ['mutants', ...options, ...files, ...excluded, ...tests, ...args]);
 }
 

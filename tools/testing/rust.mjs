@@ -1,8 +1,9 @@
 // @ts-check
 // The native Rust tests.
 
+import { readFileSync } from 'node:fs';
 import { basename, relative } from 'node:path';
-import { root } from '../lib/paths.mjs';
+import { inRoot, root } from '../lib/paths.mjs';
 import { status } from '../lib/process.mjs';
 import { cargoMetadata, targetFolder } from '../lib/target.mjs';
 import { Trouble } from '../lib/trouble.mjs';
@@ -19,6 +20,8 @@ const SLOW_FILES_MIN = 4;
 /** The layer check is a package of its own, because it does not need the crate compiled. */
 const TIDY = 'tests/rust/tidy/';
 const COMMAND_LINE = 'src/cli/';
+/** The program that has all of `tests/rust` that needs no allocator, engine or build of its own. */
+const NATIVE = 'tests/rust/main.rs';
 
 const SWARM_SECONDS = 150;
 /** Longer runs are cut short: a ring overloaded by one hot key would take many minutes. */
@@ -30,8 +33,17 @@ const SWARM_EVENTS = 200_000;
 /** @param {string} file */
 const isUnitTest = (file) => file.startsWith('src/') && !covers(COMMAND_LINE, file);
 
+/** @param {string} file */
+const moduleOf = (file) =>
+  `${file.replace(/^src\/|^tests\/rust\/|(\/mod)?\.rs$/g, '').replaceAll('/', '::')}::`;
+
+/** @param {string} file */
+const isNative = (file) =>
+  file.startsWith('tests/rust/') &&
+  readFileSync(inRoot(NATIVE), 'utf8').includes(`mod ${moduleOf(file).split('::')[0]};`);
+
 /**
- * Returns the cargo commands that run the tests of these files, and no others of the library.
+ * Returns the cargo commands that run the tests of these files, and no others of the library or the native program.
  * @param {string[]} files
  * @returns {Command[]}
  */
@@ -39,22 +51,27 @@ export function commands(files) {
   const units = files.filter(isUnitTest);
   const slow = select(TIERS, 'rust', ['ci', 'release'], units).files;
   const lib = slow.length >= SLOW_FILES_MIN ? ['--lib'] : UNITS;
-  const programs = files.filter((file) => !isUnitTest(file) && !covers(TIDY, file));
+  const native = files.filter(isNative);
+  const programs = files.filter(
+    (file) => !isUnitTest(file) && !isNative(file) && !covers(TIDY, file),
+  );
   return [
     ...(files.some((file) => covers(TIDY, file)) ? [{ cargo: ['test', '-p', 'tidy'] }] : []),
-    ...(units.length > 0 ? [{ cargo: ['test', ...lib], filter: filterOf(units) }] : []),
+    ...(units.length > 0 ? [{ cargo: ['test', ...lib], filter: filterOf(units, isUnitTest) }] : []),
+    ...(native.length > 0
+      ? [{ cargo: ['test', '--test=native'], filter: filterOf(native, isNative) }]
+      : []),
     ...(programs.length > 0 ? [{ cargo: ['test', ...targetsOf(programs)] }] : []),
   ];
 }
 
 /**
- * Selects unit tests by their modules, with the shorter of the two possible lists.
+ * Selects a program's tests by their modules, with the shorter of the two possible lists.
  * @param {string[]} files
+ * @param {(file: string) => boolean} isInProgram
  */
-function filterOf(files) {
-  const others = findTests().filter((file) => isUnitTest(file) && !files.includes(file));
-  /** @param {string} file */
-  const moduleOf = (file) => `${file.replace(/^src\/|(\/mod)?\.rs$/g, '').replaceAll('/', '::')}::`;
+function filterOf(files, isInProgram) {
+  const others = findTests().filter((file) => isInProgram(file) && !files.includes(file));
   if (files.length <= others.length) return files.map(moduleOf);
   return others.flatMap((file) => ['--skip', moduleOf(file)]);
 }
@@ -69,9 +86,12 @@ function targetsOf(files) {
     if (covers(COMMAND_LINE, file)) return '--bins';
     const target = targets.find(({ src_path }) => {
       const path = relative(root, src_path).replaceAll('\\', '/');
-      return covers(path.replace(/main\.rs$/, ''), file);
+      return path !== NATIVE && covers(path.replace(/main\.rs$/, ''), file);
     });
-    if (!target) throw new Trouble(`${file} belongs to no test program. Add one to Cargo.toml.`);
+    if (!target)
+      throw new Trouble(
+        `${file} belongs to no test program. Add it to ${NATIVE}, or a program to Cargo.toml.`,
+      );
     return `--${target.kind[0]}=${target.name}`;
   });
   return [...new Set(options)];

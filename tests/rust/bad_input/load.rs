@@ -1,6 +1,6 @@
 //! Bad loads.
 
-use crate::{Row, entry};
+use super::{Row, entry};
 
 /// A load with these fields besides the three that it needs.
 fn with(fields: &str, field: &'static str, found: &'static str, allowed: &'static str) -> Row {

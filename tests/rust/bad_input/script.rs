@@ -1,6 +1,6 @@
 //! Bad entries of a script, and bad questions in it.
 
-use crate::{Row, entry, expect};
+use super::{Row, entry, expect};
 
 pub fn actions() -> Vec<Row> {
     vec![

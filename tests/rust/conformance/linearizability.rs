@@ -3,7 +3,7 @@
 use dynamo_playground::{Outcome, World};
 use serde_json::{Value, json};
 
-use crate::world::{assert_kept, played};
+use super::world::{assert_kept, played};
 
 fn run(config: Value, script: Value) -> World {
     let mut base = json!({ "nodes": 3, "quorum": "strict", "disk_latency_ms": [0, 0],

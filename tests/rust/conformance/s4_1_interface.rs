@@ -6,7 +6,7 @@ use dynamo_playground::sim::scenario::Scenario;
 use dynamo_playground::sim::world::World;
 use serde_json::{Value, json};
 
-use crate::world::{assert_well, played};
+use super::world::{assert_well, played};
 
 fn ring(script: &[Value]) -> Value {
     json!({ "version": 1, "seed": 7, "until_ms": 30_000, "script": script })

@@ -7,8 +7,8 @@ use dynamo_playground::base::id::NodeId;
 use dynamo_playground::data::partitioning::Partitioning;
 use dynamo_playground::data::ring::Ring;
 
-use crate::rings::{figure_2, founded, joined, left, name, since, strategies, weighed, written};
-use crate::world::played;
+use super::rings::{figure_2, founded, joined, left, name, since, strategies, weighed, written};
+use super::world::played;
 
 /// The part of the key space that each node coordinates.
 fn regions(ring: &Ring) -> BTreeMap<NodeId, f64> {

@@ -11,8 +11,8 @@ use dynamo_playground::sim::scenario::Scenario;
 use dynamo_playground::sim::world::World;
 use serde_json::{Value, json};
 
-use crate::rings::name;
-use crate::world::played;
+use super::rings::name;
+use super::world::played;
 
 /// Tokens at 10, 20, … of these nodes, each in its zone; every token ends a partition.
 fn ring(tokens: &str, zones: &str, n: usize) -> Ring {

@@ -3,7 +3,7 @@
 
 use serde_json::{Value, json};
 
-use crate::world::{assert_kept, assert_well, played};
+use super::world::{assert_kept, assert_well, played};
 
 fn deleted(script: &[Value], until_ms: u64) -> Value {
     let first = [

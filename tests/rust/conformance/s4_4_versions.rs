@@ -4,7 +4,7 @@ use dynamo_playground::data::version::{Actor, Causality, Clock, Version, Version
 use dynamo_playground::sim::world::World;
 use serde_json::{Value, json};
 
-use crate::world::{assert_well, played};
+use super::world::{assert_well, played};
 
 /// One node that keeps every key alone, so that nothing but the clocks decides.
 fn alone(config: Value, script: Vec<Value>) -> World {

@@ -5,7 +5,7 @@ use dynamo_playground::sim::oracle::{Check, CheckClass};
 use dynamo_playground::sim::world::World;
 use serde_json::{Value, json};
 
-use crate::world::{assert_kept, played};
+use super::world::{assert_kept, played};
 
 fn ring(config: Value, script: &[Value]) -> World {
     let scenario = json!({ "version": 1, "seed": 11, "until_ms": 30_000, "config": config,

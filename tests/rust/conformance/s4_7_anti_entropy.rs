@@ -5,7 +5,7 @@ use dynamo_playground::sim::counters::Counters;
 use dynamo_playground::sim::world::World;
 use serde_json::{Value, json};
 
-use crate::world::{assert_well, played};
+use super::world::{assert_well, played};
 
 /// What is switched on: read repair, hinted handoff, anti-entropy.
 type Switches = [bool; 3];

@@ -2,7 +2,7 @@
 
 use serde_json::{Value, json};
 
-use crate::world::{assert_well, members, played};
+use super::world::{assert_well, members, played};
 
 fn outsiders(seeds: bool, script: &[Value]) -> Value {
     json!({ "version": 1, "seed": 5, "until_ms": 60_000, "script": script, "config": { "nodes": [

@@ -11,7 +11,7 @@ use dynamo_playground::sim::scenario::Scenario;
 use dynamo_playground::sim::world::World;
 use serde_json::{Value, json};
 
-use crate::rings::{figure_2, joined, name, written};
+use super::rings::{figure_2, joined, name, written};
 
 const X: NodeId = NodeId(7);
 

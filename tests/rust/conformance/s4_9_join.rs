@@ -8,7 +8,7 @@ use dynamo_playground::sim::scenario::Scenario;
 use dynamo_playground::sim::timeline::Timeline;
 use serde_json::{Value, json};
 
-use crate::world::{assert_well, played};
+use super::world::{assert_well, played};
 
 /// 300 keys, put before anything moves, read and overwritten all the while.
 fn scenario(seed: u64, changes: &[Value], network: &Value) -> Value {

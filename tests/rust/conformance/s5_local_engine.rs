@@ -4,7 +4,7 @@ use dynamo_playground::sim::op::Outcome;
 use dynamo_playground::sim::world::World;
 use serde_json::{Value, json};
 
-use crate::world::{assert_kept, assert_well, played};
+use super::world::{assert_kept, assert_well, played};
 
 fn ring(config: &Value, script: &[Value], until_ms: u64) -> Value {
     json!({ "version": 1, "seed": "mallard-42", "until_ms": until_ms, "config": config,

@@ -7,7 +7,7 @@ use dynamo_playground::sim::op::Outcome;
 use dynamo_playground::sim::world::World;
 use serde_json::{Value, json};
 
-use crate::world::{assert_kept, assert_well, played};
+use super::world::{assert_kept, assert_well, played};
 
 const OF_ABC: [&str; 3] = ["A", "B", "C"];
 

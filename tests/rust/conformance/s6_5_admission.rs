@@ -8,7 +8,7 @@ use dynamo_playground::sim::scenario::Scenario;
 use dynamo_playground::sim::world::World;
 use serde_json::{Value, json};
 
-use crate::world::assert_well;
+use super::world::assert_well;
 
 /// What was seen at the end of each second.
 struct Second {

@@ -2,8 +2,8 @@
 
 use dynamo_playground::host::{Founding, Host};
 
-use crate::is_accepted;
-use crate::loopback::{Loopback, start};
+use super::is_accepted;
+use super::loopback::{Loopback, start};
 
 const KEYS: [&str; 3] = ["ann", "bob", "cyd"];
 const HEADER_BYTES: usize = 28;

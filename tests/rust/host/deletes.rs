@@ -6,8 +6,8 @@ use dynamo_playground::host::{Founding, Start};
 use dynamo_playground::wire::{self, journal};
 use dynamo_playground::{Clock, Context, Key, Record, Reply, Write};
 
-use crate::is_accepted;
-use crate::loopback::{Loopback, start_with};
+use super::is_accepted;
+use super::loopback::{Loopback, start_with};
 
 const NODES: Range<usize> = 0..3;
 

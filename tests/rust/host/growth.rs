@@ -5,7 +5,7 @@ use dynamo_playground::data::version::Clock;
 use dynamo_playground::host::Founding;
 use dynamo_playground::protocol::message::Reply;
 
-use crate::loopback::{Loopback, start_with};
+use super::loopback::{Loopback, start_with};
 
 /// Returns a ring whose founder A has stored 40 keys alone and has just admitted the others.
 fn growing(names: &[&str], config: &str, seed: u64) -> (Loopback, Vec<String>) {

@@ -5,7 +5,7 @@ use dynamo_playground::data::version::Versioning;
 use dynamo_playground::host::{BadStart, Founding, Host, Start};
 use dynamo_playground::protocol::message::Reply;
 
-use crate::loopback::{Loopback, start_with};
+use super::loopback::{Loopback, start_with};
 
 /// The ring of `tests/fixtures/released/journals`, whose README says what it holds.
 fn kept() -> Loopback {

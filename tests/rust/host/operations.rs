@@ -6,8 +6,8 @@ use dynamo_playground::host::{BadStart, Founding, Host, ScanError, ScanQuery};
 use dynamo_playground::protocol::message::Replication;
 use dynamo_playground::wire::journal;
 
-use crate::loopback::{Loopback, start, start_with};
-use crate::restore::{run_until_refilling, wipe};
+use super::loopback::{Loopback, start, start_with};
+use super::restore::{run_until_refilling, wipe};
 
 #[test]
 fn a_journal_stores_n_r_and_w_and_refuses_another_n_or_partitioning() {

@@ -4,7 +4,7 @@ use dynamo_playground::data::version::Clock;
 use dynamo_playground::host::Founding;
 use dynamo_playground::protocol::message::Reply;
 
-use crate::loopback::{Loopback, start_with};
+use super::loopback::{Loopback, start_with};
 
 const ABC: [&str; 3] = ["A", "B", "C"];
 

@@ -7,8 +7,8 @@ use dynamo_playground::protocol::message::{Input, Message};
 use dynamo_playground::wire::{self, Frame, HEADER_BYTES, RingId};
 use proptest::prelude::*;
 
-use crate::draw::{Damage, damage, damaged, input, message, node};
-use crate::told::{OWN, STATES, State, Told};
+use super::draw::{Damage, damage, damaged, input, message, node};
+use super::told::{OWN, STATES, State, Told};
 
 fn state() -> impl Strategy<Value = State> {
     prop::sample::select(STATES.to_vec())

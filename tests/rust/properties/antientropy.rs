@@ -16,7 +16,7 @@ use dynamo_playground::protocol::antientropy::{
 use dynamo_playground::protocol::message::Chunk;
 use proptest::prelude::*;
 
-use crate::draw::record;
+use super::draw::record;
 
 const A: NodeId = NodeId(0);
 const B: NodeId = NodeId(1);

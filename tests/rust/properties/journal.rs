@@ -6,7 +6,7 @@ use dynamo_playground::protocol::message::{Stored, Write};
 use dynamo_playground::wire::{RingId, journal};
 use proptest::prelude::*;
 
-use crate::draw::write;
+use super::draw::write;
 
 const RING: RingId = RingId([7; 16]);
 const ME: NodeId = NodeId(9);

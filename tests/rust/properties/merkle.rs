@@ -7,7 +7,7 @@ use dynamo_playground::data::store::Records;
 use dynamo_playground::data::version::Record;
 use proptest::prelude::*;
 
-use crate::draw::record;
+use super::draw::record;
 
 const P: PartitionId = PartitionId(3);
 

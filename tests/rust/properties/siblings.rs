@@ -3,7 +3,7 @@
 use dynamo_playground::data::version::{Causality, Content, Siblings, Version};
 use proptest::prelude::*;
 
-use crate::clocks::clock;
+use super::clocks::clock;
 
 fn version() -> impl Strategy<Value = Version> {
     (clock(), 0u8..2).prop_map(|(clock, value)| {

@@ -14,7 +14,7 @@ use proptest::prelude::*;
 use proptest::strategy::ValueTree;
 use proptest::test_runner::TestRunner;
 
-use crate::draw::{context, damage, damaged, hello, key, message, node, write};
+use super::draw::{context, damage, damaged, hello, key, message, node, write};
 
 /// The tag of a real ring, or none as in the simulator.
 fn context_tag() -> impl Strategy<Value = Option<ContextTag>> {

@@ -3,7 +3,7 @@
 use dynamo_playground::sim::search::{Options, Search};
 use serde_json::{Value, json};
 
-use crate::question;
+use super::question;
 
 fn refused_path(change: impl FnOnce(&mut Value, &mut Options)) -> String {
     let (mut scenario, mut options) = (question("fresh 5 sloppy r2w2 crash 2"), Options::default());

@@ -5,7 +5,7 @@ use std::process::Command;
 
 use serde_json::Value;
 
-use crate::question;
+use super::question;
 
 /// Returns the exit status and standard output.
 fn command(arguments: &[&str]) -> (Option<i32>, String) {

@@ -2,7 +2,7 @@
 
 use dynamo_playground::api::SearchVerdict;
 
-use crate::{assert_replays, fewest, question, search};
+use super::{assert_replays, fewest, question, search};
 
 /// Each row is a question and its fewest faults; `None` if there is no counterexample.
 fn check(rows: &[(&str, Option<usize>)]) {

@@ -5,7 +5,7 @@ use dynamo_playground::sim::search::Options;
 use dynamo_playground::{Scenario, World};
 use serde_json::json;
 
-use crate::{assert_replays, fewest, question, search, search_with};
+use super::{assert_replays, fewest, question, search, search_with};
 
 const BLOCKING: &str = r#"read_repair="blocking""#;
 

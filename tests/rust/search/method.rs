@@ -4,7 +4,7 @@ use dynamo_playground::api::{SearchResult, SearchVerdict};
 use dynamo_playground::sim::search::{Options, Search};
 use serde_json::{Value, json};
 
-use crate::{assert_replays, fewest, question, search, search_with};
+use super::{assert_replays, fewest, question, search, search_with};
 
 fn limited(runs: u64) -> Options {
     Options { runs_max: Some(runs.to_string()), ..Options::default() }

@@ -6,7 +6,7 @@ use dynamo_playground::api::SearchVerdict;
 use dynamo_playground::sim::search::Options;
 use serde_json::{Value, json};
 
-use crate::{assert_replays, fewest, search, search_with};
+use super::{assert_replays, fewest, search, search_with};
 
 /// The page must answer within seconds, on a phone too.
 const RUNS_MAX: u64 = 20_000;

@@ -1,6 +1,6 @@
 //! What small searches report: their sentences, and how many runs each kind of fault gives.
 //!
-//! `GOLDEN=write cargo test --test search reports` rewrites `reports.txt`. Review the difference.
+//! `GOLDEN=write cargo test --test native search::reports::` rewrites `reports.txt`. Review the difference.
 
 use std::fmt::Write as _;
 use std::fs;
@@ -8,7 +8,7 @@ use std::fs;
 use dynamo_playground::sim::search::{Options, Search, text};
 use serde_json::{Value, json};
 
-use crate::{question, search_with};
+use super::{question, search_with};
 
 /// The words of a question, and entries to add to its script.
 const CASES: &[(&str, &str)] = &[

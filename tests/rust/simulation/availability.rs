@@ -8,7 +8,7 @@ use dynamo_playground::sim::swarm::play;
 use dynamo_playground::{Instant, Scenario, World};
 use serde_json::{Value, json};
 
-use crate::{runs, spread};
+use super::{runs, spread};
 
 const NAMES: [&str; 6] = ["A", "B", "C", "D", "E", "F"];
 

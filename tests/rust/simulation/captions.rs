@@ -78,7 +78,7 @@ fn a_strict_quorum_never_credits_a_fallback_node() {
 fn every_acknowledged_write_of_a_hostile_run_has_a_quorum_of_exactly_w() {
     let mut writes = 0;
     for seed in 0..20 {
-        let scenario = crate::drawn(seed);
+        let scenario = super::drawn(seed);
         let json: Value = serde_json::from_str(&scenario.to_json()).unwrap();
         let rule = match json["config"]["quorum"].as_str() {
             Some("strict") => QuorumRule::Strict,

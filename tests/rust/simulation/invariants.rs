@@ -7,7 +7,8 @@ use std::path::Path;
 use dynamo_playground::sim::oracle::{RULES, Rule};
 use dynamo_playground::sim::swarm::judge::END_CHECKS;
 
-const BEGIN: &str = "<!-- invariants: made by INVARIANTS=write cargo test --test simulation -->\n";
+const BEGIN: &str =
+    "<!-- invariants: made by INVARIANTS=write cargo test --test native simulation:: -->\n";
 const END: &str = "<!-- invariants end -->\n";
 
 fn table() -> String {

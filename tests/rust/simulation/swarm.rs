@@ -13,7 +13,7 @@ use dynamo_playground::sim::swarm::verdict::{Verdict, try_seed};
 use dynamo_playground::sim::world::World;
 use serde_json::{Value, json};
 
-use crate::{Run, runs};
+use super::{Run, runs};
 
 #[test]
 fn every_check_is_put_to_the_test_in_one_run_of_five_and_every_rare_path_is_taken() {

@@ -144,7 +144,7 @@ fn repairs_are_told_from_what_was_missed() {
 #[test]
 fn causes_go_back_to_an_act_a_request_or_a_timer_in_hostile_runs() {
     for seed in 0..20 {
-        let mut world = World::from_scenario(&crate::drawn(seed));
+        let mut world = World::from_scenario(&super::drawn(seed));
         world.run_to_end();
         let oldest = world.log().since(0).next().map_or(0, |event| event.id);
         for event in world.log().since(0) {

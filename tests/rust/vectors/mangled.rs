@@ -3,7 +3,7 @@
 use dynamo_playground::base::id::NodeId;
 use dynamo_playground::wire::{FORMAT_VERSION, FRAME_BYTES_MAX, HEADER_BYTES, Hello, RingId};
 
-use crate::{frame_around, frame_of, good, message_frame};
+use super::{frame_around, frame_of, good, message_frame};
 
 /// The first byte of a message of this kind.
 fn kind(name: &str) -> u8 {

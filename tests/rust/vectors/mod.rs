@@ -2,7 +2,7 @@
 //!
 //! They are written out here, compared with the files, and read in every engine by
 //! `src/wire/vectors.rs`. Files that change are a change of the format: once a release has spoken
-//! it, `FORMAT_VERSION` rises. `VECTORS=write cargo test --test vectors` writes them anew.
+//! it, `FORMAT_VERSION` rises. `VECTORS=write cargo test --test native vectors::` writes them anew.
 
 use std::collections::BTreeMap;
 use std::fs;
