@@ -117,8 +117,8 @@ impl Node {
         out.send(peer, Message::Different { request, different: different.into() });
     }
 
-    /// Merges the other replica's versions, and queues the keys that it wants. Returns false if this
-    /// node is out of room.
+    /// Merges the other replica's versions, and queues the keys that it wants. Returns false if
+    /// this node is out of room.
     pub(super) fn on_different(&mut self, call: Call, sent: &Different, out: &mut Outbox) -> bool {
         let has_room = self.merge_records(call, &sent.records, out);
         let here = Here { own: self.id, ring: self.membership.view().ring(), store: &self.store };
@@ -138,8 +138,9 @@ impl Node {
         self.anti_entropy.exchange.on_mended(call.peer, call.request.sequence);
     }
 
-    /// Merges versions as a write does: vector clocks decide which stay (§4.4). Returns false if this
-    /// node is out of room. A key that has too many siblings does not count, as others still fit.
+    /// Merges versions as a write does: vector clocks decide which stay (§4.4). Returns false if
+    /// this node is out of room. A key that has too many siblings does not count, as others still
+    /// fit.
     fn merge_records(&mut self, call: Call, records: &Chunk, out: &mut Outbox) -> bool {
         let cause = Cause::message(Mechanism::AntiEntropy, call.request, call.peer);
         let mut has_room = true;

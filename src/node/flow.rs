@@ -201,7 +201,7 @@ impl Node {
         }
     }
 
-    /// The exchange goes on even if the peer is out of room, because this node may lack its records.
+    /// The exchange goes on even if the peer is out of room, as this node may lack its records.
     pub(super) fn end_wanted(&mut self, call: Call, accepted: bool) {
         let exchange = &mut self.anti_entropy.exchange;
         if !accepted && exchange.is_waiting_for(call.peer, call.request.sequence) {
@@ -222,8 +222,8 @@ impl Node {
         }
     }
 
-    /// Passes a peer's step to its task. A replica that is catching up takes records from one source
-    /// at a time, so that it is not sent the same ones by all.
+    /// Passes a peer's step to its task. A replica that is catching up takes records from one
+    /// source at a time, so that it is not sent the same ones by all.
     pub(super) fn on_step(&mut self, now: Instant, from: NodeId, step: &Message, out: &mut Outbox) {
         let (call, before) = (|request| Call { peer: from, request }, out.writes.len());
         match *step {
@@ -251,7 +251,7 @@ impl Node {
                 }
                 let bounds = self.exchange_bounds(now, from);
                 self.on_keys(call(request), keys, bounds, out);
-                // These records get no acknowledgement, so a probe finds out when they have arrived.
+                // These records get no acknowledgement, so a probe shows when they have arrived.
                 if let Some((_, Message::Different { different, .. })) = out.sends.last()
                     && self.flow.is_on
                     && !different.records.is_empty()

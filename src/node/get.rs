@@ -188,8 +188,8 @@ impl Node {
         answer(read.origin, Reply::Got { siblings, context }.into(), out);
     }
 
-    /// Read repair (§5): sends the merged versions to the primary replicas that were stale. Fallback
-    /// nodes are left out, because they hold a key only until they have handed it off.
+    /// Read repair (§5): sends the merged versions to the primary replicas that were stale.
+    /// Fallback nodes are left out, because they hold a key only until they have handed it off.
     #[inline]
     fn repair(&mut self, read: &mut Read, out: &mut Outbox) {
         let stale = read.op.take_stale();
@@ -283,8 +283,8 @@ impl Node {
         }
     }
 
-    /// Looks a read up, lets `update` record what has happened to it, and advances it. Returns false
-    /// if the request is not a read that this node still coordinates.
+    /// Looks a read up, lets `update` record what has happened to it, and advances it. Returns
+    /// false if the request is not a read that this node still coordinates.
     #[inline]
     pub(super) fn update_read(
         &mut self,

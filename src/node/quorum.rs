@@ -159,8 +159,8 @@ impl Node {
         }
     }
 
-    /// Sends a put to the next healthy node, in place of one that was silent or has refused it. That
-    /// also happens after the client has its reply, so that there are N copies in the end.
+    /// Sends a put to the next healthy node, in place of one that was silent or has refused it.
+    /// That also happens after the client has its reply, so that there are N copies in the end.
     pub(super) fn replace(
         &mut self,
         now: Instant,

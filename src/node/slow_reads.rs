@@ -82,8 +82,8 @@ impl Node {
         }
     }
 
-    /// Returns how long a node may be silent and still count as busy. A slow link is silent while it
-    /// carries a large value. If its node were suspected, reads would ask only fallback nodes.
+    /// Returns how long a node may be silent and still count as busy. A slow link is silent while
+    /// it carries a large value. If its node were suspected, reads would ask only fallback nodes.
     pub(super) fn silence_allowed(&self, now: Instant, node: NodeId) -> Span {
         let is_slow = |&(other, until): &(NodeId, Instant)| other == node && now < until;
         match self.slow_reads.slow_nodes.iter().any(is_slow) {

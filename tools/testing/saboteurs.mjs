@@ -1,7 +1,7 @@
 // @ts-check
 // The saboteurs: faults that tests plant in a copy of the crate, by exact substitutions.
 
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync, unlinkSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { filesUnder } from '../lib/files.mjs';
 import { inRoot } from '../lib/paths.mjs';
@@ -65,7 +65,7 @@ function copyCrate() {
   const changed = substitute();
   const paths = new Set(COPIED.flatMap((path) => filesUnder(path)));
   for (const old of COPIED.flatMap((path) => filesUnder(`${COPY}/${path}`))) {
-    if (!paths.has(old.slice(COPY.length + 1))) rmSync(inRoot(old));
+    if (!paths.has(old.slice(COPY.length + 1))) unlinkSync(inRoot(old));
   }
   for (const path of paths) {
     const bytes = changed.has(path) ? Buffer.from(changed.get(path)) : readFileSync(inRoot(path));

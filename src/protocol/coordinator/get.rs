@@ -1,12 +1,12 @@
 //! The state machine of a read (§4.5, §5). It records the replicas' responses, and
-//! [`GetOp::decide`] says what the coordinator must do next. It has no clock, and sends nothing.
+//! `GetOp::decide` says what the coordinator must do next. It has no clock, and sends nothing.
 //!
 //! ```text
-//!   Collecting ──────────────── R responses ────────────────────────────▶ Replied
-//!      │  │                                                                ▲  ▲    then read repair
-//!      │  └─ R responses, but no value (D33) ─▶ AwaitingPrimaries ─────────┘  │
-//!      │                                              │                       │
-//!      └─ under blocking read repair (D32) ───────────┴──────▶ Repairing ─────┘
+//!   Collecting ─────────────── R responses ───────────────────────▶ Replied, then read repair
+//!      │  │                                                          ▲   ▲
+//!      │  └─ R responses, but no value (D33) ─▶ AwaitingPrimaries ───┘   │
+//!      │                                            │                    │
+//!      └─ under blocking read repair (D32) ─────────┴───▶ Repairing ─────┘
 //! ```
 //!
 //! The top line is the paper's read. In every phase but the last, a read can also fail.
@@ -204,7 +204,7 @@ impl GetOp {
         }
     }
 
-    /// Decides a read that has R responses but no value. It says "not found" only if it knows (D33).
+    /// Decides a read with R responses but no value. It says "not found" only if it knows (D33).
     fn decide_not_found(&self, facts: &Facts) -> Decision {
         let (tally, has_new_suspects) = (&self.tally, facts.has_new_suspects);
         let has_primary = tally.answered_primaries(&[]) > 0;

@@ -1,7 +1,8 @@
 //! Faults planted on purpose: each is caught, or `table.md` says honestly that it is not.
 //!
 //! The swarm runs seed after seed with the fault planted, until a check breaks that holds without
-//! it. A fault that no seed shows must break a scenario. `npm run soak -- saboteurs` writes the table.
+//! it. A fault that no seed shows must break a scenario. `npm run soak -- saboteurs` writes the
+//! table.
 //!
 //! This program belongs to a copy of the crate, to which `substitutions.txt` has been applied. Run
 //! it with `npm test -- saboteurs`.

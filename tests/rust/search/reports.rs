@@ -1,6 +1,7 @@
 //! What small searches report: their sentences, and how many runs each kind of fault gives.
 //!
-//! `GOLDEN=write cargo test --test native search::reports::` rewrites `reports.txt`. Review the difference.
+//! `GOLDEN=write cargo test --test native search::reports::` rewrites `reports.txt`. Review the
+//! difference.
 
 use std::fmt::Write as _;
 use std::fs;

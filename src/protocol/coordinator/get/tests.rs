@@ -1,4 +1,4 @@
-//! The decisions of a read, without a node. N = 3 and R = 2, and the primary replicas are A, B and C.
+//! The decisions of a read, without a node. R is 2, and the primary replicas are A, B and C.
 
 use super::*;
 use crate::data::version::{Actor, Clock, Content, Siblings, Version};
