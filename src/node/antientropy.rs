@@ -12,7 +12,8 @@
 //! ```
 //!
 //! The functions are in that order. Only the initiator remembers how far the descent has come, in
-//! its [`AntiEntropy`]. The scheduler in `background.rs` decides when its next message leaves.
+//! its [`AntiEntropy`]. The scheduler in `background.rs` decides when its next message leaves. A
+//! *branch* is any subtree, and [`Here`] is this node's id, ring and store.
 
 use crate::base::id::{NodeId, RequestId};
 use crate::base::time::Instant;
@@ -45,17 +46,17 @@ impl Node {
         self.anti_entropy.exchange.begin(peer, here.shared(peer));
     }
 
-    /// Returns the initiator's next message, or `None` if nothing is left to compare or to send.
+    /// Returns the initiator's next message, if any is left. It is due an answer by `deadline`.
     pub(super) fn continue_exchange(
         &mut self,
         peer: NodeId,
-        bounds: Bounds,
+        max_size: Bounds,
         deadline: Instant,
         out: &mut Outbox,
     ) -> Option<Message> {
         let here = Here { own: self.id, ring: self.membership.view().ring(), store: &self.store };
         let AntiEntropyState { trees, exchange } = &mut self.anti_entropy;
-        let Some((sequence, step)) = exchange.next_step(here, trees, bounds, deadline) else {
+        let Some((sequence, step)) = exchange.next_step(here, trees, max_size, deadline) else {
             self.on_exchange_complete(peer);
             return None;
         };
@@ -76,8 +77,8 @@ impl Node {
         })
     }
 
-    /// At the other replica: responds with the branches whose hashes differ from its own. `ranges`
-    /// is a digest of the initiator's key ranges. Trees over other ranges cannot be compared.
+    /// At the other replica: responds with the branches whose hashes differ from its own. If
+    /// `ranges` shows that the initiator divides the ring differently, that abandons the exchange.
     pub(super) fn on_compare(
         &mut self,
         call: Call,
@@ -97,7 +98,8 @@ impl Node {
     pub(super) fn on_differing(&mut self, call: Call, branches: &Branches, out: &mut Outbox) {
         let (exchange, sequence) = (&mut self.anti_entropy.exchange, call.request.sequence);
         let here = Here { own: self.id, ring: self.membership.view().ring(), store: &self.store };
-        if let Some(roots) = exchange.on_differing_branches(call.peer, sequence, branches, here) {
+        let root_counts = exchange.on_differing_branches(call.peer, sequence, branches, here);
+        if let Some(roots) = root_counts {
             out.notice(|| Notice::Compared {
                 with: call.peer,
                 partitions: roots.compared as u32,
@@ -109,10 +111,10 @@ impl Node {
 
     /// At the other replica: responds with its versions of the keys that differ, and asks for the
     /// initiator's. A hash cannot tell which side is newer, so both may be sent.
-    pub(super) fn on_keys(&self, call: Call, keys: &Keys, bounds: Bounds, out: &mut Outbox) {
-        let here = Here { own: self.id, ring: self.ring(), store: &self.store };
+    pub(super) fn on_keys(&self, call: Call, keys: &Keys, max_size: Bounds, out: &mut Outbox) {
+        let here = Here { own: self.id, ring: self.membership.view().ring(), store: &self.store };
         let Call { peer, request } = call;
-        let different = different(here, peer, keys, bounds);
+        let different = different(here, peer, keys, max_size);
         note_sent(peer, request, &different.records, out);
         out.send(peer, Message::Different { request, different: different.into() });
     }
@@ -138,9 +140,8 @@ impl Node {
         self.anti_entropy.exchange.on_mended(call.peer, call.request.sequence);
     }
 
-    /// Merges versions as a write does: vector clocks decide which stay (§4.4). Returns false if
-    /// this node is out of room. A key that has too many siblings does not count, as others still
-    /// fit.
+    /// Merges versions as a write does: vector clocks decide which stay (§4.4). Returns false if the
+    /// store is full. An *unmergeable* key, with too many siblings, leaves room for other keys.
     fn merge_records(&mut self, call: Call, records: &Chunk, out: &mut Outbox) -> bool {
         let cause = Cause::message(Mechanism::AntiEntropy, call.request, call.peer);
         let mut has_room = true;
@@ -160,7 +161,7 @@ impl Node {
         has_room
     }
 
-    /// Brings every tree up to date, for a checker that inspects them.
+    /// Brings every tree up to date, for the simulator's check of invariants.
     pub(super) fn refresh_trees(&mut self) {
         for partition in self.store.partitions() {
             self.anti_entropy.trees.hash(partition, self.store.partition(partition), 0);

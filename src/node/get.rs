@@ -11,8 +11,8 @@
 //!
 //! Each read is a state machine, [`GetOp`], which decides when to wait, ask, reply or fail. This
 //! file tells it what happens, and carries out its decisions. The functions are in the diagram's
-//! order, and those for nodes that fail come last. D32 and the like are deviations from the paper,
-//! which `docs/design/deviations.md` explains.
+//! order, followed by those for nodes that fail. D32 and the like are deviations from the paper,
+//! which `docs/design/deviations.md` explains. One is *blocking* read repair, before the reply.
 
 use crate::base::blob::Key;
 use crate::base::id::{NodeId, PartitionId, RequestId};
@@ -35,8 +35,8 @@ pub(super) struct Get {
     pub origin: Origin,
     pub deadline: Instant,
     pub key: Key,
-    /// Overrides the ring's R.
-    pub r: Option<u32>,
+    pub r: Option<u32>, // Overrides the ring's R.
+    /// Whether the client accepts "not found" from fallback nodes alone.
     pub trusts_fallbacks: bool,
 }
 
@@ -66,19 +66,19 @@ impl Node {
         }
         let partition = self.ring().partition_of(key.position());
         let mut quorum = self.quorum(partition, r, self.config.quorum.counts_stand_ins());
-        // Both checks send the client a failure if too few nodes appear to be up.
+        // These fail the read if too few nodes appear to be up for R, or for a blocking repair.
         if !self.is_attainable(origin, &mut quorum, out) || !self.can_repair(origin, &quorum, out) {
             return;
         }
 
         let Quorum { replicas, .. } = &quorum;
         let tally = Tally::new(r as usize, self.rule_for(partition, replicas), replicas);
-        let needs_primaries = self.config.follows(Rule::AwaitSlowReplicas);
-        let kind = Kind::Get(GetOp::new(tally, needs_primaries, trusts_fallbacks));
-        let homes = self.places(partition);
+        let not_found_waits = self.config.follows(Rule::AwaitSlowReplicas); // D33
+        let kind = Kind::Get(GetOp::new(tally, not_found_waits, trusts_fallbacks));
+        let homes = self.places(partition); // The primary replicas.
         let running = Running { origin, key: key.clone(), partition, homes, deadline, kind };
         let sequence = self.begin(now, running, r, replicas, out);
-        self.expire_early(sequence, origin, deadline);
+        self.expire_early(sequence, origin, deadline); // If the client's timeout is shorter.
         let request = self.request_id(sequence);
         for replica in replicas.iter().filter(|replica| replica.node != self.id) {
             let (key, stands_in_for) = (key.clone(), self.asked_as(partition, replica));
@@ -101,7 +101,7 @@ impl Node {
         out: &mut Outbox,
     ) {
         if !self.is_wiped_replica(stands_in_for) && !self.may_serve(key, stands_in_for) {
-            // The coordinator's view of the ring is out of date.
+            // The coordinator's ring is out of date. A node that has lost its disk cannot tell.
             return self.say_not_home(from, request, out);
         }
         let siblings = self.sendable(key);
@@ -163,7 +163,7 @@ impl Node {
                     let counted = read.op.count(node, None);
                     self.note_counted(read, counted, out);
                 }
-                Decision::BeginWriteBack => self.begin_write_back(read),
+                Decision::BeginWriteBack => self.begin_write_back(read), // A blocking repair.
                 Decision::WriteBack => self.write_back(read, out),
             }
         }

@@ -26,13 +26,13 @@ use crate::protocol::message::{Asks, Cause, Durability, Mechanism, Message, Noti
 #[derive(Clone, Debug, Default)]
 pub(super) struct HintedHandoff {
     pub deliveries: Handoff,
-    /// Whether [`Node::redirect_hints`] has lacked room, and must be tried again.
+    /// Whether [`Node::redirect_hints`] could not store some hint, and must be tried again.
     pub has_stray_hints: bool,
 }
 
 impl Node {
-    /// Stores versions for `target`, apart from this node's own keys. Returns false if there is no
-    /// room for them.
+    /// Stores versions for `target`, separately from this node's own keys. Returns false if there
+    /// is no room for them.
     pub(super) fn store_hint(
         &mut self,
         target: NodeId,
@@ -41,13 +41,13 @@ impl Node {
         cause: &Cause,
         out: &mut Outbox,
     ) -> bool {
-        // A late message must not revive a key whose tombstone has been garbage-collected.
+        // Drop the versions whose delete has been garbage-collected, so that they do not return.
         let Some(siblings) = self.unburied(key, siblings) else { return true };
         let held = self.hints.get(target, key);
-        let incoming = self.with_one_tombstone(held, &siblings);
-        let has_room = self.can_copy(&siblings)
-            && self.disk_takes(held, &siblings)
-            && self.fits_with(held, &incoming)
+        let incoming = self.with_one_tombstone(held, &siblings); // Concurrent deletes become one.
+        let has_room = self.can_copy(&siblings) // It has this ring's versioning.
+            && self.disk_takes(held, &siblings) // The disk is not full.
+            && self.fits_with(held, &incoming) // The key stays within its limit on siblings.
             && (held.is_some() || self.hints.len() < self.config.limits.hints_max);
         if !has_room {
             out.notice(|| Notice::Overloaded { key: key.clone() });
@@ -55,10 +55,10 @@ impl Node {
         }
         let own_counter = self.counter_at_risk(held);
         let Some(merged) = self.hints.merge(target, key, &incoming) else { return true };
-        // If the merge has dropped this node's vector clock entry, it must not reuse the counter.
+        // A truncated vector clock (§4.4) may lose this node's counter, which no write may reuse.
         self.keep_counter(key, own_counter, &merged, out);
         self.on_hint_changed(key, &merged);
-        out.change(key, Some(target), Some(merged), cause);
+        out.change(key, Some(target), Some(merged), cause); // This writes it to disk.
         out.notice(|| Notice::HintStored { target, key: key.clone() });
         self.is_replanning |= self.is_stray(target, key);
         true
@@ -105,7 +105,7 @@ impl Node {
         accepted
     }
 
-    /// Deletes a hinted replica that its target has accepted, so the number of copies never drops.
+    /// Deletes a hinted replica only after its target has accepted it, so that no copy is lost.
     pub(super) fn on_handed_over(&mut self, delivery: Delivery, out: &mut Outbox) {
         let Delivery { sequence, target, key, siblings: delivered, .. } = delivery;
         // If a newer write has arrived since the `Handoff` left, the hint stays for another one.
@@ -122,7 +122,7 @@ impl Node {
         let cause = Cause::message(Mechanism::Handoff, self.request_id(sequence), target);
         out.change(&key, Some(target), None, &cause);
         out.notice(|| Notice::HintDelivered { target, key });
-        self.is_replanning |= self.handoff.has_stray_hints;
+        self.is_replanning |= self.handoff.has_stray_hints; // There is room for one of those now.
     }
 
     /// Returns whether a hint is *stray*: the membership has changed (§4.9), and its target is no
@@ -132,7 +132,7 @@ impl Node {
     }
 
     /// Readdresses each stray hint to all of its key's current replicas, because this node cannot
-    /// tell which of them has succeeded the target.
+    /// tell which of them has replaced the target.
     pub(super) fn redirect_hints(&mut self, out: &mut Outbox) {
         let strays: Vec<(NodeId, Key)> = self
             .hints
