@@ -1,4 +1,6 @@
-//! Handoff to a node whose acknowledgements are late or lost.
+//! Background work for a node whose acknowledgements are late, lost or negative.
+
+use std::collections::VecDeque;
 
 use super::*;
 use crate::data::version::Actor;
@@ -51,4 +53,78 @@ fn a_hint_is_sent_again_only_when_a_probe_has_overtaken_it() {
     let is_handoff = |(_, message): &&(_, Message)| matches!(message, Message::Handoff { .. });
     let at_once = bench.out.sends.iter().filter(is_handoff).count();
     assert_eq!(at_once + sent(&mut bench, 1_000)[0].len(), 1);
+}
+
+/// Returns a record of 200 KB, which fills a link's first window.
+fn large() -> Record {
+    let content = Content { value: vec![0; 200_000].into(), ..Content::default() };
+    let clock = Clock::new([(Actor { node: C, epoch: 0 }, 1)]);
+    Siblings::record(Version::new(clock, content.into()))
+}
+
+#[test]
+fn a_chunk_that_is_refused_is_sent_again_only_after_a_back_off() {
+    let mut bench = Bench::with(A, Config { anti_entropy: false, ..Config::default() });
+    bench.node.flow.is_on = true;
+    assert!(bench.node.store_own(&key_at(A), &large(), &WRITE, &mut bench.out));
+    bench.input(Input::Admin(Admin::Leave { node: A }));
+    let mut sent = std::mem::take(&mut bench.out.sends);
+    let mut refused_at = Vec::new();
+    while refused_at.len() < 2 && bench.now < Instant::ZERO + Span::from_ms(60_000) {
+        let Some((to, message)) = sent.pop() else {
+            sent = bench.pass(10);
+            continue;
+        };
+        let response = match message {
+            Message::Offer { request, .. } => Message::Confirm { request, accepted: true },
+            Message::Transfer { request, records, .. } => {
+                refused_at.extend(records.first().map(|_| bench.now));
+                Message::Transferred { request, accepted: records.is_empty() }
+            }
+            // Any message keeps its sender from being suspected.
+            _ => Message::Repaired { request: RequestId::default() },
+        };
+        bench.receive(to, response);
+        sent.append(&mut bench.out.sends);
+    }
+    // That is how long the slowest link needs for the record.
+    assert!(refused_at[1] - refused_at[0] >= Span::from_ms(6_000), "{refused_at:?}");
+}
+
+#[test]
+fn hints_and_a_transfer_take_turns_in_their_window() {
+    let versioning = Config::default().versioning;
+    let config = Config { anti_entropy: false, versioning, ..Profile::Production.config() };
+    let mut bench = Bench::with(A, config);
+    let (ring, record) = (&bench.node.ring().clone(), large());
+    let keys_at = |node| {
+        let all = (0u32..).map(|n| Key::new(&n.to_be_bytes()));
+        all.filter(move |key| ring.homes(ring.partition_of(key.position()))[0] == node).take(50)
+    };
+    // When A leaves, B takes over from it as a replica of the keys that begin at D.
+    for (hinted, own) in keys_at(B).zip(keys_at(D)) {
+        assert!(bench.node.store_hint(B, &hinted, &record, &WRITE, &mut bench.out));
+        assert!(bench.node.store_own(&own, &record, &WRITE, &mut bench.out));
+    }
+    let mut in_flight = VecDeque::new();
+    while !in_flight.iter().any(|(_, message)| matches!(message, Message::Handoff { .. })) {
+        in_flight.extend(bench.pass(1));
+    }
+    bench.input(Input::Admin(Admin::Leave { node: A }));
+    let mut chunks = 0;
+    while !bench.node.hints.is_empty() {
+        in_flight.extend(bench.out.sends.drain(..));
+        let (to, message) = in_flight.pop_front().expect("a hint is on its way");
+        let response = match message {
+            Message::Offer { request, .. } => Message::Confirm { request, accepted: true },
+            Message::Transfer { request, .. } => {
+                chunks += usize::from(to == B);
+                Message::Transferred { request, accepted: true }
+            }
+            Message::Handoff { request, .. } => Message::HandedOver { request, accepted: true },
+            _ => continue,
+        };
+        bench.receive(to, response);
+    }
+    assert!(chunks >= 2, "only {chunks} chunks have crossed between 50 hints");
 }

@@ -57,3 +57,23 @@ fn only_safe_recovery_lets_a_pending_replica_complete_a_quorum() {
         assert_eq!(bench.node.with_pending(partition, 2).is_some(), safe_recovery);
     }
 }
+
+#[test]
+fn a_read_that_starts_again_keeps_the_r_of_its_client() {
+    const E: NodeId = NodeId(4);
+    let mut bench = Bench::with(A, Config { safe_recovery: true, ..Config::default() });
+    let fetches = |bench: &Bench| -> Vec<_> {
+        let fetch = |(to, message): &(NodeId, Message)| match message {
+            Message::Fetch { request, .. } => Some((*to, *request)),
+            _ => None,
+        };
+        bench.out.sends.iter().filter_map(fetch).collect()
+    };
+    bench.receive(B, Message::View { view: growing(B, [B, C, D], 2), asks: Asks::Nothing });
+    let op = Op::Get { key: key_at(A), r: Some(3) };
+    bench.input(Input::Request { client: ClientId(0), request: 1, op });
+    let (_, first) = fetches(&bench)[0];
+    bench.receive(B, Message::NotHome { request: first, view: growing(D, [C, D, E], 3) });
+    let again = fetches(&bench);
+    assert!(again.len() == 3 && again[0].1 != first, "{again:?}");
+}

@@ -303,3 +303,19 @@ in_both_profiles! {
         bench.node.admission.is_open()
     }
 }
+
+#[test]
+fn a_read_omits_the_tombstones_of_several_concurrent_deletes() {
+    let (mut bench, key) = (production(A, |_| {}), key_at(A));
+    assert!(bench.node.store_own(&key, &version(1), &WRITE, &mut bench.out));
+    let op = Op::Get { key, r: Some(3) };
+    bench.input(Input::Request { client: ClientId(0), request: 1, op });
+    let (_, Message::Fetch { request, .. }) = bench.out.sends[0] else { panic!("nobody is asked") };
+    for (from, writer) in [(B, 2), (C, 3)] {
+        let clock = Clock::new([(stranger(writer), 1)]);
+        let tombstone = Version::new(clock, Content::tombstone().into());
+        let siblings = Some(Siblings::record_under(Versioning::Dotted, tombstone));
+        bench.receive(from, Message::Fetched { request, siblings });
+    }
+    assert_eq!(bench.out.replies[0].reply.versions().len(), 1);
+}
