@@ -1,12 +1,14 @@
 // A ring is founded once: by a node that generates the secret, or by `ring init`.
 
 import assert from 'node:assert/strict';
-import { readFileSync, rmSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { zstdCompressSync } from 'node:zlib';
 import { bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
+import { denoProgram } from './support/deno.mjs';
 import { Member, nodeProgram } from './support/members.mjs';
 import { observe } from './support/observer.mjs';
-import { baseOf, ring, statusWhen, tryRing } from './support/operator.mjs';
+import { baseOf, commandProgram, ring, statusWhen, tryRing } from './support/operator.mjs';
 import { folder, Program } from './support/programs.mjs';
 import { Client, freePort, SECRET } from './support/ring.mjs';
 
@@ -22,6 +24,7 @@ async function assertWaits(client) {
     await client.put('k', 'new'),
     await client.delete('k'),
     await client.ask('GET', '/export'),
+    await client.ask('DELETE', '/members/A'),
   ];
   for (const { status, text } of responses) {
     assert.equal(status, 503, text);
@@ -30,6 +33,7 @@ async function assertWaits(client) {
   const { code, stdout } = await tryRing(client, ['health']);
   assert.equal(code, 1);
   assert.match(stdout, ADVICE);
+  assert.match((await ring(client, ['status'])).stdout, /^\w cannot serve: .*`ring init`/);
 }
 
 test('processes wait for `ring init`, and after a loss of folders for a member', async (t) => {
@@ -59,6 +63,27 @@ test('processes wait for `ring init`, and after a loss of folders for a member',
   await c.start();
   await ring(a.client, ['health', '--wait', '60']);
   assert.equal((await a.client.get('k')).text, 'old');
+});
+
+test('the commands run under Deno, where a waiting node keeps its secret', async (t) => {
+  const a = new Member(t, 'A', { port: await freePort(), data: folder(t), flags: ['--n', '1'] });
+  const program = await commandProgram();
+  const deno = (DYNAMO_SECRET, ...args) =>
+    new Program(t, denoProgram(), ['run', '--allow-all', program, ...args], { DYNAMO_SECRET });
+  const first = deno(SECRET, 'node', ...a.args);
+  await first.said(/waits for its ring/);
+  await first.stop();
+  await deno(undefined, 'node', ...a.args).said(/waits for its ring/);
+  await a.client.found();
+  assert.equal((await a.client.put('k', 'v')).status, 204);
+
+  // Deno would drop the second frame.
+  const file = `${folder(t)}/two-frames.zst`;
+  const frame = (key) => zstdCompressSync(`{"key":"${key}","versions":[{"value":"v"}]}\n`);
+  writeFileSync(file, Buffer.concat([frame('one'), frame('two')]));
+  const imported = deno(SECRET, 'ring', 'import', file, '--url', baseOf(a.client));
+  assert.equal((await imported.over).code, 2);
+  assert.match(imported.out, /pipe the output of "zstd -dc FILE"/);
 });
 
 test('a node founds a ring with the secret that it generates, and only at that start', async (t) => {

@@ -107,13 +107,18 @@ test('the scan finds the integers whose source the engine’s parser does not re
     const changed: string[] = [];
     JSON.parse(`[${parts}]`, (_, value, { source = '' }: { source?: string } = {}) => {
       const digits = source.replace(/^-/, '');
-      if (/^\d+$/.test(digits) && JSON.stringify(Math.abs(value)) !== digits) changed.push(digits);
+      if (/^\d+$/.test(digits) && JSON.stringify(Math.abs(value)) !== digits) changed.push(source);
       return value;
     });
     expect(inexactInteger(`[${parts}]`)).toBe(changed[0]);
   });
   fc.assert(property, { numRuns: 500 });
 });
+
+test.each(['9007199254740993.0', '9007199254740993e0', '-9007199254740993', '1e400', '-1E+400'])(
+  '%s is an integer that would change',
+  (source) => expect(inexactInteger(`{"id":${source},"price":1.0,"far":1e300}`)).toBe(source),
+);
 
 test('the json codec can update whatever it has written', () => {
   const value = fc.oneof(fc.jsonValue(), fc.double(), fc.bigInt().map(Number));

@@ -28,6 +28,9 @@ test('a server without a ring names ring init, and the page shows the ring after
   await page.goto(link);
   const caption = page.getByTestId('caption');
   await expect(caption).toContainText(/ring init.*start its surviving nodes instead/);
+  await expect(page.getByText('check that the node is running')).toHaveCount(0);
+  await page.getByRole('button', { name: 'Put' }).first().click();
+  await expect(page.getByText('there was no ring yet').first()).toBeVisible();
   await member('C').found();
   await expect(caption).not.toContainText('ring init');
   await expect(page.getByRole('button', { name: /^Node C/ })).toBeVisible();

@@ -158,8 +158,8 @@ export async function serveNode(flags: NodeFlags, Peer: PeerClass): Promise<void
     await host?.stop();
     // It has nothing yet, and its folder may become another node's.
     if (isBlank) await journal.cut(0);
-    // No ring accepted the secret that this run has stored: it may be mistyped.
-    if (isBlank && hasWrittenSecret) await rm(join(data, 'secret'), { force: true });
+    // No seed accepted the secret that this run has stored: it may be mistyped.
+    if (isBlank && hasWrittenSecret && hasSeeds) await rm(join(data, 'secret'), { force: true });
     await journal.close();
     if (journalEnd) noteCleanStop(journalEnd);
     process.exit(status);

@@ -93,7 +93,7 @@ export class Founding {
     });
     if ('refusal' in result || !result.isFounded) return result;
     await this.#waitUntilDurable();
-    log('`ring init` has founded the ring');
+    log('founded the ring');
     return result;
   }
 

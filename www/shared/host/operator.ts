@@ -88,6 +88,10 @@ export class Operator {
     const advice = call((peer) => this.founding.advice(peer));
     if (seeds.length === 0) return { ...status, problem: `${own.problem}${advice}` };
     const join_error = own.zone_error ?? this.#host.joinError();
+    // The siblings of a Durable Object are waiting too.
+    if (advice && !join_error && !this.#host.founding?.hasSeeds) {
+      return { ...status, problem: `${own.problem}${advice}` };
+    }
     const cause = join_error ? `${own.zone_error ? ':' : ', but'} ${join_error}` : advice;
     const problem = `${own.problem}; it is waiting for ${seeds.join(' or ')}${cause}`;
     return { ...status, problem, join_error, waiting_for: seeds };

@@ -152,6 +152,8 @@ COMMAND --help lists the options of a command, and --version prints the release.
  * silently drop all zstd frames after the first, so an import would lose keys.
  */
 function demandNode(): void {
+  // Deno reports the version of Node that it imitates. `ring import` does not use its zstd.
+  if (process.versions.deno) return;
   const required = engines.node.replace('>=', '');
   if (process.versions.node.localeCompare(required, 'en', { numeric: true }) >= 0) return;
   throw new BadFlag(`Node ${process.versions.node} is not supported: use ${required} or newer`);

@@ -32,6 +32,7 @@ function report(status: Status): string {
   const { ring, node, n, r, w, keys, hints, problem, conflicts, full_nodes } = status;
   const { zones, zone_error, waiting_for } = status;
   const members = status.members.filter(({ membership }) => membership !== 'removed');
+  if (status.members.length === 0) return `${node} cannot serve: ${problem}.`;
   const rows = members.map((one) => [
     one.name,
     stateOf(one, status),

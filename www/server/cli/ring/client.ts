@@ -99,8 +99,10 @@ export class RingClient {
     const base = socket.replace(/^ws/, 'http').replace(/\/rings\/[^/]+\/socket.*$/, '');
     if (named) return new RingClient(`${base}/rings/${named}`, secret, flags, signal);
     const { status, json } = await sendAgainIfReset('GET', `${base}/health`, { signal });
-    if (!json?.ring && status >= 300 && status !== 404)
-      throw new Mistake(json?.error ?? foreignStatus(base, status));
+    if (!json?.ring && status >= 300 && status !== 404) {
+      const message = json?.error ?? foreignStatus(base, status);
+      throw TRANSIENT.includes(status) ? new Mistake(message) : new NotANode(message);
+    }
     if (!json?.ring) throw new NotANode(`${base} is not a node of a ring`);
     return new RingClient(`${base}/rings/${json.ring}`, secret, flags, signal);
   }

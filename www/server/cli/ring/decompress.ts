@@ -14,9 +14,12 @@ interface Format {
   open?: () => Duplex;
 }
 
+/** Deno silently drops all frames after the first. */
+const openZstd = process.versions.deno ? undefined : createZstdDecompress;
+
 const FORMATS: readonly Format[] = [
   { name: 'gzip', magic: '1f8b', command: 'gzip -dc', open: createGunzip },
-  { name: 'zstd', magic: '28b52ffd', command: 'zstd -dc', open: createZstdDecompress },
+  { name: 'zstd', magic: '28b52ffd', command: 'zstd -dc', open: openZstd },
   { name: 'xz', magic: 'fd377a585a00', command: 'xz -dc' },
   { name: 'bzip2', magic: '425a68', command: 'bzip2 -dc' },
   { name: 'ZIP', magic: '504b0304', command: 'unzip -p' },

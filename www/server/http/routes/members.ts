@@ -2,7 +2,7 @@
 
 import type { FullNode, MemberStatus, ZoneStatus } from '../../../shared/generated/api.ts';
 import type { Status } from '../../../shared/host/operator.ts';
-import { json, Refusal } from '../answer.ts';
+import { json, notYet, Refusal } from '../answer.ts';
 import { asJson, failed, NODE_ERRORS, object, parameter, RING } from '../openapi.ts';
 import { booleanIn, queryOf } from '../query.ts';
 import type { Route } from '../route.ts';
@@ -152,6 +152,7 @@ export const member: Route<RingService> = {
       const isForced = booleanIn(queryOf(url, ['force']), 'force');
       const { operator } = await service.node();
       const status = operator.status();
+      if (status.members.length === 0) throw notYet(status.problem ?? '');
       const target = status.members.find(({ name }) => name === params.member);
       if (!target) {
         const names = status.members.map(({ name }) => name).join(', ');

@@ -99,7 +99,8 @@ export class Panel {
   /** A public page needs the browser's permission to connect to the local network. */
   #connectionHint(): TemplateResult | typeof nothing {
     const via = this.ring.link?.via ?? '';
-    if (!via) return nothing;
+    const nodes = [...(this.ring.reports?.nodes.values() ?? [])];
+    if (!via || nodes.some(({ report }) => report?.needsFounding)) return nothing;
     const needsPermission = LOCAL_HOST.test(via) && location.protocol === 'https:';
     return html`<p class="note">If this lasts, check that the node is running, and that it allows
       pages from ${location.origin}.

@@ -358,6 +358,7 @@ export class Commands {
     const own = this.#local.supervisor(ownName)?.started;
     if (own && this.#ring.member(ownName)?.state !== 'killed') return { id: own.id, name: ownName };
     const running = members.find(({ id, state }) => state === 'up' && this.#reports.isLinked(id));
+    if (members.length === 0) throw new Error('Nothing was sent, because there was no ring yet.');
     if (!running) throw new Error('No node is running. Restart one first.');
     return running;
   }
