@@ -1,7 +1,7 @@
 /** Saves an export as a file, without destroying a backup of keys that the ring has lost. */
 
-import { createReadStream, createWriteStream, existsSync, realpathSync, statSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { createReadStream, existsSync, realpathSync, statSync } from 'node:fs';
+import { open, rm } from 'node:fs/promises';
 import { resolve } from 'node:path';
 import { pipeline } from 'node:stream/promises';
 import { Mistake } from '../../adapters/node/mistake.ts';
@@ -57,9 +57,12 @@ async function* recorded(
 }
 
 async function writeWhole(file: string, text: AsyncIterable<string>): Promise<void> {
+  // A stream that opens the file itself could create it after a failure has deleted it.
+  const handle = await open(file, 'w', 0o600);
   try {
-    await pipeline(text, createWriteStream(file, { flush: true, mode: 0o600 }));
+    await pipeline(text, handle.createWriteStream({ flush: true }));
   } catch (error) {
+    await handle.close();
     await rm(file, { force: true });
     throw error;
   }
