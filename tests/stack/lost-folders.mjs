@@ -50,7 +50,7 @@ export const LOST_FOLDER_STEPS = {
       const survives = (key) => oracle.fullReplicasOf(key).some((one) => !lost.includes(one));
       const keys = written.filter(survives).slice(0, 4);
       oracle.count(lost.length < world.machines.length ? 'lost folders' : 'loss of all folders');
-      for (const machine of lost) await machine.loseFolder();
+      for (const machine of lost) await oracle.loseFolder(machine);
       // Each starts with its usual command, so the first process has no `--join`.
       for (const machine of lost) machine.start({ hasJoinFlag: machine.name !== 'A' });
       await keepReading(run, keys, ms, 'after lost folders');

@@ -100,8 +100,14 @@ export class Oracle {
     this.world.stopTab();
   }
 
-  #forgetFaults(machine) {
-    if (machine.keepsFaults) return;
+  /** A stopped server loses its folder, and with it even the faults that it had stored. */
+  loseFolder(machine) {
+    this.#forgetFaults(machine, false);
+    return machine.loseFolder();
+  }
+
+  #forgetFaults(machine, areStored = machine.keepsFaults) {
+    if (areStored) return;
     this.killed.delete(machine);
     this.partition?.enforcers.delete(machine.id);
   }
