@@ -41,7 +41,7 @@ function topicOf(facts: Facts): Sentences {
     return {
       harm,
       required,
-      optional: [...optional, essential(others), facts.snap.live ? role : ''],
+      optional: [...optional, essential(others), facts.unreported ? role : ''],
     };
   }
   const isSubject = ({ version }: Gap): boolean => includes(subject, version);

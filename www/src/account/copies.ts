@@ -56,6 +56,6 @@ export function isSuperseded(facts: Facts, view: KeyView, write: OpView): boolea
   if (madeBy(view, write).length > 0) return !view.alive.some((one) => hasMade(write, one));
   if (view.superseded.flat().includes(write.id)) return true;
   // The other versionings have clocks that can seem ordered when they are not.
-  const [own] = facts.versioning === 'vector-clock' && !facts.snap.live ? write.versions : [];
+  const [own] = facts.versioning === 'vector-clock' && !facts.unreported ? write.versions : [];
   return own !== undefined && view.alive.some(({ clock }) => descendsFrom(clock, own.clock));
 }

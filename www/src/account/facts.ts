@@ -1,7 +1,7 @@
 /** What an account is made from. This file is small enough for the first load. */
 
-import type { Snapshot } from '../engine/protocol';
-import type { KeyView, LostWrite, OpView, RunAction } from '../engine/types';
+import type { ShownKey, Snapshot } from '../engine/protocol';
+import type { LostWrite, OpView, RunAction } from '../engine/types';
 import type { Outlook } from '../state/outlook/outlook';
 import type { RunView } from '../state/run-store';
 import { shortened } from '../state/text';
@@ -9,10 +9,10 @@ import type { Versioning } from '../state/versions';
 
 /** An account is about the request if there is one, else about the key, and else about the node. */
 export interface Facts {
-  snap: Pick<Snapshot, 'ring' | 'state' | 'actions' | 'live'>;
+  snap: Pick<Snapshot, 'ring' | 'state' | 'actions'>;
   versioning: Versioning;
   /** The copies of the key, at the time of `snap`. */
-  view: KeyView | null;
+  view: ShownKey | null;
   /** What people call the key. */
   keyName: string;
   request?: OpView;
@@ -28,7 +28,7 @@ export interface Facts {
   node?: string;
   /** In a what-if: what has followed from the latest move, and what is still open. */
   outlook?: Outlook;
-  /** Real nodes that may store more than they have reported. */
+  /** The nodes that may store more than they have reported. Absent if the page reads every disk. */
   unreported?: readonly string[];
 }
 

@@ -16,7 +16,7 @@ export function newestText(facts: Facts, view: KeyView): string {
   const key = keyText(facts);
   const copies = copiesOf(facts, view, view.alive);
   if (holdersOf(copies).length === 0) {
-    return facts.snap.live ? `No node has reported a copy of ${key}.` : `No node stores ${key}.`;
+    return facts.unreported ? `No node has reported a copy of ${key}.` : `No node stores ${key}.`;
   }
   const [version, sibling] = view.alive;
   if (sibling) return siblingsText(facts, view, copies);
@@ -50,8 +50,8 @@ const lastAcknowledged = ({ requests, view }: Facts): OpView | undefined =>
  * A later write supersedes a lost one even if it has timed out: by its context, or under last write
  * wins by its time. The list of losses does not show that.
  */
-function isRewritten({ snap, versioning, view, requests }: Facts, write: OpView): boolean {
-  const isByTime = snap.live && versioning === 'last-write-wins';
+function isRewritten({ unreported, versioning, view, requests }: Facts, write: OpView): boolean {
+  const isByTime = unreported && versioning === 'last-write-wins';
   const later = requests.filter(
     ({ key, kind, started_ms, context }) =>
       key === write.key &&
@@ -85,8 +85,8 @@ export function anomalyText(facts: Facts, view: KeyView): string {
 
 /** Describes a key of which no node has a copy, although none was lost. */
 function emptyTexts(facts: Facts, view: KeyView): string[] {
-  const { node, snap } = facts;
-  if (snap.live || lastAcknowledged(facts)?.kind !== 'delete') return [newestText(facts, view)];
+  const { node, unreported } = facts;
+  if (unreported || lastAcknowledged(facts)?.kind !== 'delete') return [newestText(facts, view)];
   const absence = node && absenceOf(facts, node);
   return [
     `No node stores ${keyText(facts)}: it was deleted, and its tombstones have been collected.`,

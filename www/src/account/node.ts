@@ -11,12 +11,12 @@ import type { Sentences } from './sentences';
 import { refillText } from './transfer';
 
 export function nodeAccount(facts: Facts, name: string): Sentences {
-  const { state, actions, live } = facts.snap;
+  const { state, actions } = facts.snap;
   const absence = absenceOf(facts, name);
   const status = `${markNode(name)} is ${absence ?? 'running'}`;
   const node = state.nodes[name];
   // The page knows only what real nodes store of the selected key.
-  if (!node || live) return { required: [`${status}.`] };
+  if (!node || facts.unreported) return { required: [`${status}.`] };
   if (absence === 'down' && emptiedNodes(actions).includes(name)) {
     const refill = facts.outlook?.settings.anti_entropy
       ? 'Then anti-entropy can'

@@ -22,7 +22,7 @@ export function readAccount(facts: Facts, view: KeyView, read: OpView): KeySente
     const unnamed = holders.filter((name) => read.outcome !== 'refused' || name !== read.via);
     // Real nodes reject a read that finds nothing until one of the key's replicas is back.
     const isFutile =
-      facts.snap.live && !replicasOf(facts, view).some((name) => isReachable(facts, name));
+      facts.unreported && !replicasOf(facts, view).some((name) => isReachable(facts, name));
     const mayRetry = read.outcome !== 'pending' && canBeRead(facts) && !isFutile;
     const optional = [absentText(facts, unnamed), mayRetry ? retry : ''];
     return { harm, required, optional };

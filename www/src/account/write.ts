@@ -110,7 +110,7 @@ function furtherFaultTexts(
   if (!cause) return [];
   const holders = holdersOf(copies);
   const skipped = [cause, ...told, ...copies.hints.map(({ owner }) => owner)];
-  const silent = facts.snap.live?.unreported.map((node) => facts.snap.ring.nodes[node]?.name) ?? [];
+  const silent = facts.view?.unreported?.map((node) => facts.snap.ring.nodes[node]?.name) ?? [];
   const hits = unique([...replicasOf(facts, view), ...holders]).flatMap((name) => {
     const phrase = !skipped.includes(name) && phraseDuring(facts, write, name);
     const lacks = !holders.includes(name) && !silent.includes(name);
@@ -156,7 +156,7 @@ function advice(facts: Facts, write: OpView): string {
 function unsyncedText(facts: Facts, write: OpView, copies: Copies): string {
   const { answers, started_ms } = write;
   const [first] = answers;
-  if (!first || facts.snap.live || holdersOf(copies).includes(first.node)) return '';
+  if (!first || facts.unreported || holdersOf(copies).includes(first.node)) return '';
   const isKilled = facts.snap.actions.some(
     ({ kind, nodes, from_ms }) =>
       kind === 'kill' &&
@@ -241,7 +241,7 @@ function absence(facts: Facts, write: OpView): string[] {
   }
   if (write.outcome === 'pending') return ['No node stores it so far.'];
   if (write.outcome === 'timeout') {
-    if (snap.live) return ['No node has reported a copy.', ...next];
+    if (facts.unreported) return ['No node has reported a copy.', ...next];
     const now = Number(snap.state.now_ms);
     const mayArrive = snap.actions.some((one) => faultOf(one)?.delays && lastsAt(one, now));
     if (mayArrive) return ['No node stores it so far.', ...next];

@@ -124,6 +124,9 @@ export interface RingState extends Partial<Omit<WorldState, 'nodes'>> {
 
 export type SimulatedSnapshot = Snapshot & SimulatedPast & { state: WorldState };
 
+/** `unreported` has the indices of the nodes that have not reported their copies of the key. */
+export type ShownKey = KeyView & { unreported?: number[] };
+
 export interface Snapshot extends Partial<SimulatedPast> {
   isFork?: boolean;
   now: number;
@@ -138,7 +141,7 @@ export interface Snapshot extends Partial<SimulatedPast> {
   news?: News | null;
   health?: HealthReport;
   series?: HealthSeries;
-  key: KeyView | null;
+  key: ShownKey | null;
   /** The nodes whose copy of that key is only in their write buffer. */
   buffering?: number[];
   spots: Record<string, Spot>;

@@ -5,7 +5,6 @@
 
 import type { Answer, OpView } from '../engine/types';
 import { ANN, BOB } from '../narrator/cart';
-import { UNNAMED_CLIENT } from '../narrator/sentences';
 import type { LiveRing } from './ring';
 
 /** A request is reported within this time after its response, or never. */
@@ -75,7 +74,6 @@ function asShown(ring: LiveRing, op: OpView, drawn: readonly OpView[]): OpView {
 
 /** The cards of Ann and Bob must not take the requests of another page for their own. */
 function asForeign(op: OpView): OpView {
-  if (op.client === UNNAMED_CLIENT) return { ...op, client: `An ${UNNAMED_CLIENT}` };
   return op.client === ANN || op.client === BOB ? { ...op, client: `Remote ${op.client}` } : op;
 }
 

@@ -10,9 +10,6 @@ import * as detection from './detection-words';
 import { placementOf } from './first-words';
 import type { RequestStatement, Shortage, Statement } from './statements';
 
-/** The name of a client that gave none. The page's own requests always do. */
-export const UNNAMED_CLIENT = 'HTTP client';
-
 const hostOf = (address: string): string => shortened(address.replace(/^\w+:\/\/|\/.*/g, ''));
 const quorumOf = (kind: string, need: number): string => `${kind === 'get' ? 'R' : 'W'} = ${need}`;
 
@@ -24,7 +21,7 @@ const KILLED: Record<Runtime, string> = {
 
 function request(one: RequestStatement): string {
   const { client, kind, key, via, outcome, need, quorum } = one;
-  const who = client === UNNAMED_CLIENT ? 'An HTTP client' : shortened(client);
+  const who = shortened(client);
   const verb = { put: 'write', get: 'read', delete: 'delete' }[kind];
   const what = `${who}’s ${verb} of ${shortened(key)}`;
   if (outcome === 'pending') {

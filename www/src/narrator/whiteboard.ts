@@ -138,9 +138,8 @@ class Narrator {
     const { snap } = this;
     const { unreported = [] } = view;
     const quorum = request.need > 0 && { [request.kind === 'get' ? 'r' : 'w']: request.need };
-    const live = snap.live && { ...snap.live, unreported };
-    const own = { ...snap, ring: { ...snap.ring, ...quorum }, live };
-    const silent = live && { unreported: this.#silentNodes(unreported) };
+    const own = { ...snap, ring: { ...snap.ring, ...quorum } };
+    const silent = snap.live && { unreported: this.#silentNodes(unreported) };
     return factsOf(this.engine.run, own, { view, request, node, ...silent });
   }
 

@@ -2,9 +2,10 @@
 
 import { keyHash } from '../../../pkg/dynamo_peer.js';
 import { FrameHead, FrameLost, FrameMessage, FrameNode } from '../../../pkg/frame.js';
+import { UNNAMED_CLIENT } from '../../account/outcome';
 import { HEADER, LAYOUT, STRIDE } from '../../engine/frame';
 import type { News } from '../../engine/news';
-import type { Handoff, Snapshot, Spot } from '../../engine/protocol';
+import type { Handoff, ShownKey, Snapshot, Spot } from '../../engine/protocol';
 import { rangesOf } from '../../engine/ranges';
 import type {
   Holder,
@@ -17,7 +18,6 @@ import type {
   RunAction,
   Version,
 } from '../../engine/types';
-import { UNNAMED_CLIENT } from '../../narrator/sentences';
 import { isCartKey } from './carts';
 import { HOSTS, type Member, partitionOf } from './members';
 import { FLIGHT_MS, type Flight, type Replay, type ShownRequest } from './replay';
@@ -179,7 +179,7 @@ export class Picture {
   }
 
   /** Describes any key on `ring`, which is that of this picture's snapshot. */
-  keyView(ring: Ring, { key, placement, copies }: KeySources): KeyView | null {
+  keyView(ring: Ring, { key, placement, copies }: KeySources): ShownKey | null {
     const { mask } = this.#sources;
     if (!placement) return null;
     const { angle } = placement;
@@ -203,7 +203,9 @@ export class Picture {
     });
     const alive = this.masked(copies.newest);
     const position = keyHash(key);
-    return { key: mask(key), position, angle, partition, walk, alive, holders, superseded: [] };
+    const unreported = this.#indices(copies.unreported);
+    const stored = { alive, holders, superseded: [], unreported };
+    return { key: mask(key), position, angle, partition, walk, ...stored };
   }
 
   /** Hides what a class's participants have typed, as the presenter has chosen. */
