@@ -32,7 +32,7 @@ const DIFFERENCES = {
     /\d+(?= (hints?|carts?|replicas moved)\b)|(?<=Hints wait(ed)?; )\d+/g,
   'A page knows only its own writes to real nodes.': / of this page/,
   'Nobody can read the disk of a stopped real node.':
-    /^Which carts need repair is known only .*|^ carts are intact .* No cart needs repair\.$/,
+    /^Which carts need repair is known only .*|^Of the .* short of a replica, .* No cart needs repair\.$/,
 };
 
 function panelOf(ring) {

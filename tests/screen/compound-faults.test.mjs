@@ -190,8 +190,8 @@ class Visitor {
 
   /** Returns how many hints each killed real node has gained since its last report. */
   #unreported() {
-    const { report, name: nameOf, live } = this.situation;
-    const killed = live ? this.nodes().filter(({ isUp }) => !isUp) : [];
+    const { report, name: nameOf, gaps } = this.situation;
+    const killed = gaps ? this.nodes().filter(({ isUp }) => !isUp) : [];
     return killed
       .filter(({ name }) => !this.empty.has(name))
       .map(({ name, hints }) => {

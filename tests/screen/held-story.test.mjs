@@ -120,8 +120,9 @@ test('a timeout’s account does not say that a replica lacks the write before i
     await finish(one);
     const { facts } = one.narration().statement;
     const unreported = [facts.snap.ring.nodes.findIndex(({ name }) => name === 'B')];
-    const snap = { ...facts.snap, live: { ...facts.snap.live, unreported } };
-    expect(accountOf({ ...facts, snap })).toContain('B went down too.');
+    expect(accountOf({ ...facts, view: { ...facts.view, unreported } })).toContain(
+      'B went down too.',
+    );
   }));
 
 test.each([
@@ -232,7 +233,7 @@ test('Bob’s write across a partition says that it made siblings, on cards that
       /^Bob’s write succeeded.* concurrent version “milk”, so the cart has siblings/,
       0,
     );
-    const [card] = replicaLabels(run, run.snap.key, { isNumbered: true, hasPlaces: true });
+    const [card] = replicaLabels(run, run.snap.key, { isNumbered: true, namesMissing: true });
     expect(card.lines[0].text).toBe('1 · lacks a sibling');
   }));
 

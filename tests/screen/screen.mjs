@@ -45,7 +45,7 @@ export function promptFalsehoodOn(run, { statement, action }, truth) {
 
 /** Returns the first statement on the screen that is false, or nothing. */
 export function falsehoodOn(run, { statement, action }, truth) {
-  const { key: view, ops, live } = run.snap ?? {};
+  const { key: view, ops, unreported: live } = run.snap ?? {};
   const told =
     falsehoodOf(truth, statement, textOf(statement)) ??
     falseWords(textOf(statement), action, truth);

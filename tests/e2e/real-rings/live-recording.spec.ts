@@ -92,7 +92,7 @@ test('on workerd and workers, a kill ends the replay, and the arrows show their 
     await expect(live.pace).toHaveText('A recording');
     const [coordinator = ''] = (await live.caption.innerText()).split(/\s/);
     await live.choose(coordinator, `Kill ${coordinator}`);
-    await expect(live.label(coordinator)).toContainText('killed', SLOW);
+    await expect(live.label(coordinator)).toContainText('down', SLOW);
     // The replay could not go on, so the kill alone has ended it.
     expect(await live.caption.innerText()).toMatch(/^That was a recording: the write had already/);
     await expect(live.ann).toContainText('Saved');

@@ -79,7 +79,7 @@ test('a partition makes siblings, and a lost disk is refilled', async ({ page })
   await live.expectCopies({ A: merged, B: merged, C: merged });
 
   await live.choose('B', 'Lose the disk');
-  await expect(live.label('B')).toHaveAccessibleName(/killed.*; empty$/);
+  await expect(live.label('B')).toHaveAccessibleName(/down.*; empty$/);
   await live.node('B').press('k');
   await live.expectCopies({ A: merged, B: merged, C: merged });
 });

@@ -107,7 +107,7 @@ export class Live {
     const copies = labels.flatMap((label) => {
       const [, node = '', role = '', rest = ''] = /^(\S+): ([^;]*); (.*)$/.exec(label) ?? [];
       const values = rest.split('; ').filter((line) => !line.startsWith('[') && line !== 'empty');
-      if (role.includes('killed') || values.length === 0) return [];
+      if (role.includes('down') || values.length === 0) return [];
       return [[node, /^hint for [^·]*[^· ]/.exec(role)?.[0] ?? values.sort().join(' | ')]];
     });
     return Object.fromEntries(copies);
@@ -172,7 +172,7 @@ export class Live {
     const both = 'milk, eggs';
     await this.expectCopies({ [first]: both, [second]: both, ...hints });
     await expect(this.label(holder)).toHaveAccessibleName(/; milk, eggs$/);
-    await expect(this.label(victim)).toHaveAccessibleName(/killed, stale.*; milk$/);
+    await expect(this.label(victim)).toHaveAccessibleName(/down, stale.*; milk$/);
     await check('hint', holder);
 
     await this.press(await this.main.innerText());

@@ -1,7 +1,7 @@
 /** What an account is made from. This file is small enough for the first load. */
 
 import type { ShownKey, Snapshot } from '../engine/protocol';
-import type { LostWrite, OpView, RunAction } from '../engine/types';
+import type { LostWrite, OpView, RingNode, RunAction } from '../engine/types';
 import type { Outlook } from '../state/outlook/outlook';
 import type { RunView } from '../state/run-store';
 import { shortened } from '../state/text';
@@ -42,6 +42,9 @@ export function factsOf(run: RunView, snap: Snapshot, more: Partial<Facts> = {})
   const { view = snap.key } = more;
   const request = more.request?.key === view?.key ? more.request : undefined;
   const keyName = run.keyName(view?.key ?? '');
-  const known = { requests: snap.ops, lost: snap.health?.lost };
+  const isUnreported = ({ index }: RingNode): boolean => view?.unreported?.includes(index) ?? false;
+  const ofKey = snap.ring.nodes.filter(isUnreported).map(({ name }) => name);
+  const unreported = snap.unreported && [...new Set([...ofKey, ...snap.unreported])].sort();
+  const known = { requests: snap.ops, lost: snap.health?.lost, unreported };
   return { snap, versioning: run.versioning, keyName, ...known, ...more, view, request };
 }

@@ -127,7 +127,7 @@ export type SimulatedSnapshot = Snapshot & SimulatedPast & { state: WorldState }
 /** `unreported` has the indices of the nodes that have not reported their copies of the key. */
 export type ShownKey = KeyView & { unreported?: number[] };
 
-export interface Snapshot extends Partial<SimulatedPast> {
+export interface Snapshot extends Partial<SimulatedPast>, Partial<Reported> {
   isFork?: boolean;
   now: number;
   state: RingState;
@@ -147,7 +147,6 @@ export interface Snapshot extends Partial<SimulatedPast> {
   spots: Record<string, Spot>;
   /** To the view's questions, under the same names. */
   answers?: { [R in Reader]?: ReturnType<Sim[R]> };
-  live?: LiveFacts;
   /** The scenario's `position_labels`. */
   labels?: Record<string, string>;
   /** What to call the keys that `key_at` has generated. */
@@ -155,30 +154,30 @@ export interface Snapshot extends Partial<SimulatedPast> {
 }
 
 /** Returns when a fault last began or ended, or `-Infinity` if there has been none. */
-export const faultAtOf = ({ faults = [], live, now }: Snapshot): number =>
+export const faultAtOf = ({ faults = [], fault_ms, now }: Snapshot): number =>
   Math.max(
-    live?.faultAt || -Infinity,
+    fault_ms || -Infinity,
     ...faults.map(({ from_ms, to_ms = Infinity }) => (to_ms <= now ? to_ms : from_ms)),
   );
 
-/** What the picture of a live ring shows in addition. Nodes are given by their index. */
-export interface LiveFacts {
-  /** The order of the zones. A live ring does not list its former members, which would give it. */
+/** The part of a snapshot that the page gathers from the nodes' reports. Each field may be absent. */
+interface Reported {
+  /** The order of the zones, if the ring does not list the former members that would give it. */
   zones: string[];
   /** Where each node runs, in a word or two. Empty if that is unknown. */
   places: string[];
-  /** The nodes that have not reported what they store of the selected key. */
-  unreported: number[];
-  /** The dot of each version of that key, by the version's id, if the ring uses dots. */
+  /** The nodes that may store more than they have reported. Absent if the page reads every disk. */
+  unreported: string[];
+  /** The former members that are still transferring their data. The ring does not list them. */
+  leavers: string[];
+  /** The dot of each version, by the version's id, if the ring uses dots. */
   dots: Record<string, string>;
-  /** The number of each node's colour. A simulated node has that of its index. */
+  /** The number of each node's colour, if that is not its index. */
   tints: number[];
   /** When a fault last began or ended, or else 0. */
-  faultAt: number;
-  /** The latest one that has been shown. */
-  handoff?: Handoff;
-  /** Whether that has followed the latest fault and the latest request. */
-  isHandedOff: boolean;
+  fault_ms: number;
+  /** The latest one that the picture has shown, if it shows them later than they happen. */
+  handoff: Handoff | null;
 }
 
 /** `node` has delivered its hint to `peer`. */

@@ -38,7 +38,7 @@ export class BoardRun extends RunStore {
   rebuild(keys: readonly string[]): void {
     const { ring } = this;
     const { snap: picture } = ring.run;
-    if (!picture?.live) return;
+    if (!picture) return;
     const described = keys.flatMap((key) => ring.stage.describe(key) ?? []);
     this.views = new Map(described.map(({ view }) => [view.key, view]));
     const { own, foreign } = boardRequests(ring);
@@ -63,7 +63,7 @@ export class BoardRun extends RunStore {
       state: { nodes: this.#nodes(picture) },
       node: this.#openNode(picture),
       spots: Object.fromEntries(described.map(({ view }) => [view.key, spotOf(view)])),
-      live: { ...picture.live, dots, unreported: key?.unreported ?? [] },
+      dots,
     });
     this.marks = this.#marks();
   }
@@ -137,10 +137,5 @@ export class BoardRun extends RunStore {
         ? []
         : { ...delivery, ...ends, id, cause: null, text: '', notable: true };
     });
-  }
-
-  /** The arrow of a handoff waits for its recording, so the reported deliveries do not count. */
-  override latestHandoff(key: string): ReturnType<RunStore['latestHandoff']> {
-    return this.ring.run.latestHandoff(key);
   }
 }

@@ -15,6 +15,7 @@ import type { Shoppers } from './acting/shoppers';
 import { isCartKey } from './observing/carts';
 import type { LiveDetection } from './observing/detection';
 import type { Follower } from './observing/follower';
+import { formerMembersOf } from './observing/members';
 import type { ObservedRing } from './observing/observed-ring';
 import { Picture, type Sources } from './observing/picture';
 import type { Replay } from './observing/replay';
@@ -73,10 +74,7 @@ export class Stage {
     const { ring } = run.snap;
     const copies = this.#copies(reports, key, !holding);
     const view = this.#picture?.keyView(ring, { key, copies, placement: this.#placement(key) });
-    const unreported = ring.nodes.flatMap(({ id = 0, index }) =>
-      copies.unreported.includes(id) ? index : [],
-    );
-    return view ? { view: { ...view, unreported }, dots: copies.dots } : undefined;
+    return view ? { view, dots: copies.dots } : undefined;
   }
 
   /** Moves the messages in flight. Returns whether there are any. The shop draws none. */
@@ -104,7 +102,7 @@ export class Stage {
     if (snap.news?.kind !== 'join' && detection.follows(about)) snap.news = null;
     // A story's sentence names a replica that has recorded nothing, so that needs no card.
     if (follower.story && snap.key) {
-      snap.key.walk = snap.key.walk.filter(({ node }) => !snap.live?.unreported.includes(node));
+      snap.key.walk = snap.key.walk.filter(({ node }) => !snap.key?.unreported?.includes(node));
     }
     const tab = ui.selection.node < 0 ? 'key' : 'node';
     ui.selection = { ...ui.selection, tab, key: key && mask(key) };
@@ -162,6 +160,7 @@ export class Stage {
     const { r = ring.r, w = ring.w } = isShop ? {} : this.live.quorums;
     return {
       ...{ members, key, faultAt, isShop },
+      formerMembers: formerMembersOf(reports, members),
       ring: story?.ring ?? { ...ring, r, w },
       placement: story?.placement ?? this.#placement(key),
       // On a held ring, a card is its node's latest report.

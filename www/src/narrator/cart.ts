@@ -2,8 +2,8 @@
 
 import type { Hint } from '../account/copies';
 import { type Facts, factsOf } from '../account/facts';
-import { faultAtOf, type Snapshot } from '../engine/protocol';
-import type { KeyView, OpView, Version } from '../engine/types';
+import { faultAtOf, type ShownKey, type Snapshot } from '../engine/protocol';
+import type { OpView, Version } from '../engine/types';
 import { CART } from '../state/content/scenarios';
 import { isInFlight } from '../state/in-flight';
 import type { RunView } from '../state/run-store';
@@ -38,7 +38,7 @@ export function nextItem(cart: readonly string[], others: readonly string[] = []
 export class Cart {
   readonly snap: Snapshot;
   /** Null until the snapshot has caught up with the selection of the cart. */
-  readonly view: KeyView | null;
+  readonly view: ShownKey | null;
   readonly replicas: string[];
   readonly hints: Hint[];
   /** All requests for the cart that the picture has shown, newest first. */

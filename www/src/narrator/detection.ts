@@ -66,7 +66,9 @@ function noticing(statement: Untouched, cart: Cart, detection: Detection): State
   if (!isSuspectedByAll(followed)) {
     const { runtime, hasLostDisk } = statement.is === 'killed' ? statement : {};
     // Simulated time stands still by now, so only real nodes are still gossiping.
-    return silent && cart.snap.live ? { is: 'gossiping', node, runtime, hasLostDisk } : undefined;
+    return silent && cart.snap.unreported
+      ? { is: 'gossiping', node, runtime, hasLostDisk }
+      : undefined;
   }
   const invitesKill = statement.is === 'stored' && statement.next === 'kill';
   const next = cart.replicas.includes(node) ? 'write' : invitesKill ? 'kill' : 'nothing';

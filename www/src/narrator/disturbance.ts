@@ -20,9 +20,9 @@ export function disturbedRequest(cart: Cart): Disturbed | undefined {
   const isRevealing =
     request.kind === 'get' && (request.stale || isUnconfirmedWrite(cart.lastWrite));
   if (isSinceFault && (request.outcome !== 'ok' || isRevealing)) return { request };
-  const { actions, now, ring, live } = cart.snap;
+  const { actions, now, ring, unreported } = cart.snap;
   // Real faults are dated by their reports, so only a held ring knows that one has hit a request.
-  if (live) return undefined;
+  if (unreported) return undefined;
   const lasting = actions.filter(
     ({ fault, from_ms, to_ms = Infinity }) => fault && from_ms > request.started_ms && to_ms > now,
   );

@@ -296,15 +296,13 @@ function activityOf(facts: LiveFacts, cart: Cart, includesAnn: boolean): Stateme
   return node ? { is: 'joined', node, isKnownToAll: news.uninformed.length === 0 } : undefined;
 }
 
-function settingOf(facts: LiveFacts, { snap }: Cart): Setting {
-  const { nodes, leavers, diskLostAt, versioning, actions = [] } = facts;
-  // A killed node may have stored a write after its last report.
-  const silent = nodes.filter(
-    ({ state, hasLostDisk }, index) =>
-      snap.live?.unreported.includes(index) || (state !== 'up' && !hasLostDisk),
-  );
+function settingOf(facts: LiveFacts, cart: Cart): Setting {
+  const { nodes, diskLostAt, versioning, actions = [] } = facts;
+  const { snap } = cart;
   const named = (name: string): LiveNode | undefined => nodes.find((node) => node.name === name);
-  const isHandedOff = snap.live?.isHandedOff ?? false;
+  const handedOffAt = snap.handoff?.at_ms ?? 0;
+  const isHandedOff =
+    cart.faultAt > 0 && handedOffAt > Math.max(cart.faultAt, snap.ops[0]?.started_ms ?? 0);
   return {
     mayAsk: (name) => named(name)?.isLinked === true && named(name)?.membership === 'member',
     mayKill: (name) => named(name)?.acceptsFaults ?? false,
@@ -314,12 +312,11 @@ function settingOf(facts: LiveFacts, { snap }: Cart): Setting {
       return runtime && { runtime, hasLostDisk };
     },
     mayHaveLost: ({ started_ms }) =>
-      diskLostAt > started_ms && leavers.length === 0 && silent.length === 0,
+      diskLostAt > started_ms && cart.facts().unreported?.length === 0,
     reported: {
       snap: { ...snap, actions },
       versioning,
       lost: facts.lost,
-      unreported: [...silent, ...leavers].map(({ name }) => name),
     },
     isHandedOff,
     ending: isHandedOff && nodes.length <= SMALL_RING ? ADD_NODE : undefined,

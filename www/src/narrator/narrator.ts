@@ -314,8 +314,8 @@ class Story {
     const isWritten = [...cart.shown, ...cart.own].some(
       ({ kind, outcome }) => kind === 'put' && outcome === 'ok',
     );
-    const { live, ring } = cart.snap;
-    const isReported = cart.view?.walk.every(({ node }) => !live?.unreported.includes(node));
+    const { ring } = cart.snap;
+    const isReported = cart.view?.walk.every(({ node }) => !cart.view?.unreported?.includes(node));
     if (!isReported || (!cart.isAvailable && !isWritten)) return { is: 'placement', n: ring.n };
     if (!cart.isAvailable) return { is: 'empty' };
     const living = newest.filter(({ deleted }) => !deleted);

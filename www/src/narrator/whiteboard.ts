@@ -136,19 +136,9 @@ class Narrator {
   /** An account speaks of the ring's R and W, so the request's own takes their place. */
   #facts(request: OpView, view: BoardKey, node?: string): Facts {
     const { snap } = this;
-    const { unreported = [] } = view;
     const quorum = request.need > 0 && { [request.kind === 'get' ? 'r' : 'w']: request.need };
     const own = { ...snap, ring: { ...snap.ring, ...quorum } };
-    const silent = snap.live && { unreported: this.#silentNodes(unreported) };
-    return factsOf(this.engine.run, own, { view, request, node, ...silent });
-  }
-
-  /** A real node that is down may have stored a write after its last report. */
-  #silentNodes(unreported: readonly number[]): string[] {
-    const { frame } = this.engine.run;
-    return this.snap.ring.nodes.flatMap(({ name }, index) =>
-      unreported.includes(index) || (!this.#isUp(name) && !frame.nodeDiskLost(index)) ? name : [],
-    );
+    return factsOf(this.engine.run, own, { view, request, node });
   }
 
   /** Returns the nodes whose responses have made the quorum. */

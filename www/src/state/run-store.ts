@@ -131,8 +131,8 @@ export class RunStore {
   }
 
   latestHandoff(key: string): Handoff | undefined {
-    const shown = this.snap?.live?.handoff;
-    if (shown?.key === key) return shown;
+    const shown = this.snap?.handoff;
+    if (shown !== undefined) return shown?.key === key ? shown : undefined;
     return this.marks.findLast((event) => event.kind === 'hint-delivered' && event.key === key);
   }
 

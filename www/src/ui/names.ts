@@ -19,8 +19,7 @@ export function nodeLabel(app: Deps, index: number): string {
   const name = app.run.nodeName(index);
   if (stateWord(frame.nodeState(index)) === 'unknown') return `Node ${name}, unknown`;
   const parts = [`Node ${name}`, stateWord(frame.nodeState(index))];
-  // A real node that is killed does not report what its disk holds.
-  if (!app.run.snap?.live || parts[1] === 'up') {
+  if (!app.run.snap?.unreported?.includes(name)) {
     parts.push(count(frame.nodeKeys(index), 'key'), count(frame.nodeHints(index), 'hint'));
   }
   if (frame.nodeSlow(index) > 1) parts.push(`slow ×${frame.nodeSlow(index)}`);
@@ -29,7 +28,7 @@ export function nodeLabel(app: Deps, index: number): string {
   else if (queue && !isShop(app.run)) parts.push(`${queue} waiting`);
   const disk = ['', 'disk lost', 'disk full', 'disk failing', 'disk slow'][frame.nodeDisk(index)];
   if (disk) parts.push(disk);
-  const place = app.run.snap?.live?.places[index];
+  const place = app.run.snap?.places?.[index];
   if (place) parts.push(place);
   return parts.join(', ');
 }

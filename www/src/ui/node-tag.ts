@@ -20,6 +20,6 @@ export function nodeTag(run: RunView, node: number | string): TemplateResult | s
   const index = typeof node === 'number' ? node : run.nodeIndex(node);
   const name = typeof node === 'number' ? run.nodeName(node) : node;
   if (index < 0 || run.frame.nodes > SMALL_RING) return name;
-  const tints = (run.snap && zoneTints(run.snap)) ?? run.snap?.live?.tints;
+  const tints = (run.snap && zoneTints(run.snap)) ?? run.snap?.tints;
   return html`<span translate="no" class="node-tag ${tintOf(index, tints)}">${name}</span>`;
 }

@@ -66,10 +66,10 @@ export const tintOf = (node: number, tints?: readonly number[]): string =>
 /** In a shop with data centres, returns the colour of each node's data centre. */
 export function zoneTints({
   ring,
-  live,
+  zones: order,
   actions = [],
-}: Pick<Snapshot, 'ring' | 'live' | 'actions'>): number[] | undefined {
-  const zones = shoppersOf(actions) ? zoneNames(ring.nodes, live?.zones) : [];
+}: Pick<Snapshot, 'ring' | 'zones' | 'actions'>): number[] | undefined {
+  const zones = shoppersOf(actions) ? zoneNames(ring.nodes, order) : [];
   if (zones.length === 0) return undefined;
   return ring.nodes.map(({ zone }) => tintOfZone(zones.indexOf(zone)));
 }

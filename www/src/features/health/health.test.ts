@@ -52,7 +52,7 @@ test('a kill degrades the ring, and its recovery stays on the panel', async () =
   ]);
   const intact = Object.keys(app.run.snap.state.nodes.E.keys).length - hints;
   expect(repairNote(situation())).toBe(
-    `${intact} carts are intact on a node that is down. No cart needs repair.`,
+    `Of the ${intact + hints} carts short of a replica, ${intact} have all their writes on the node that is down. No cart needs repair.`,
   );
   expect(offers().map(({ label }) => label)).toEqual(['Restart E', 'Remove E for good']);
   await offers()[0]?.act();

@@ -4,6 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { channelsOf } from '../../live/observing/transports';
 import type { LiveRing } from '../../live/ring';
 import { reused } from '../../state/same';
+import type { Labelling } from '../../ui/ring/annotations';
 import { RingFigure } from '../../ui/ring/figure';
 import type { Point } from '../../ui/ring/geometry';
 import type { OpenCount } from '../../ui/ring/side-panels';
@@ -24,6 +25,19 @@ export class LiveFigure extends RingFigure {
 
   protected override get isOverview(): boolean {
     return this.ring.isShop;
+  }
+
+  /** A live ring has no other view, so it shows its values at any size. */
+  protected override get smallMax(): number {
+    return Infinity;
+  }
+
+  protected override get hasInnerMarks(): boolean {
+    return this.isOverview;
+  }
+
+  protected override get labelling(): Labelling {
+    return 'reported';
   }
 
   protected override geometry(): LiveGeometry {

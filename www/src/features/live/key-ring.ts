@@ -44,18 +44,12 @@ export function liveKeyRing(ring: LiveRing, commands: Commands): KeyRing {
       return ring.reports ? { hash: keyHash(key), replicas } : undefined;
     },
     facts() {
-      const { members, situation, reports, replay, client } = ring;
+      const { situation, reports, replay, client } = ring;
       const [[latest], [shown]] = [client.requests, run.snap?.ops ?? []];
       // Until the picture has shown a request, its cards are those from before.
       const isBehind = latest && isYetToBeShown(ring, latest);
       if (!run.snap || !situation || isBehind || (shown && replay.isBusyWith(shown.id)))
         return undefined;
-      // A killed node may have stored a write after its last report.
-      const silent = members.filter(
-        ({ state, observed }, index) =>
-          run.snap?.live?.unreported.includes(index) ||
-          (state !== 'up' && !observed?.report?.killed?.isDiskLost),
-      );
       return factsOf(
         run,
         { ...run.snap, actions: [...situation.actions] },
@@ -63,7 +57,6 @@ export function liveKeyRing(ring: LiveRing, commands: Commands): KeyRing {
           versioning: (reports?.view?.settings.versioning ?? 'dotted') as Versioning,
           requests: explainable(client.requests, run.snap.key),
           lost: ring.losses.lost,
-          unreported: silent.map(({ name }) => name),
         },
       );
     },

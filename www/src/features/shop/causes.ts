@@ -52,7 +52,7 @@ function card(ring: ShopRing, situation: ShopSituation, zone: Card): TemplateRes
   const tint = (node: string) => tintOf(indexOf(node), situation.tints);
   const downDisc = (node: string) => `down-disc${shapeClass(situation.tints?.[indexOf(node)])}`;
   // Nobody knows whether a real node that does not respond is down.
-  const { silent = [], closed = [] } = situation.live ?? {};
+  const { silent = [], closed = [] } = situation.gaps ?? {};
   const isSilent = (node: string) => silent.includes(node) && !closed.includes(node);
   const disc = (node: string) =>
     html`<span translate="no" class="zone-node ${down.has(node) ? downDisc(node) : tint(node)}">${node}${down.has(node) ? markIcon(isSilent(node) ? 'suspected' : 'down') : nothing}</span> `;

@@ -72,6 +72,10 @@ export class BoardFigure extends RingFigure {
     return false;
   }
 
+  protected override get smallMax(): number {
+    return Infinity;
+  }
+
   protected override get labelling(): Labelling {
     return 'copies';
   }

@@ -90,7 +90,7 @@ export class LiveHealth {
       sides: checked.sides,
       impairments: [],
       name: (node) => members[node]?.name ?? '',
-      live: {
+      gaps: {
         silent: names(({ state }) => state === 'unknown'),
         closed: names(({ absence }) => absence === 'closed'),
         problem: this.#failure || checked.problem || 'the nodes have not been asked yet',

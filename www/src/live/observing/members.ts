@@ -84,6 +84,20 @@ export function membersOf(reports: Reports, local: readonly string[]): Member[] 
   return members.sort(byName);
 }
 
+/** A node that has been removed, and may still hold data. It is killed unless it is transferring. */
+export interface FormerMember {
+  name: string;
+  isTransferring: boolean;
+}
+
+export function formerMembersOf({ nodes }: Reports, members: readonly Member[]): FormerMember[] {
+  return [...nodes.values()].flatMap(({ id, report }) => {
+    const isTransferring = report?.node?.membership === 'leaving';
+    const isKilled = report?.killed?.isDiskLost === false && members.every((one) => one.id !== id);
+    return report && (isTransferring || isKilled) ? { name: report.name, isTransferring } : [];
+  });
+}
+
 /** Lets the failure detector of the node `own` judge the members that are not polled. */
 export function withPresumptions(members: readonly Member[], own: string): Member[] {
   const suspects = members.find(({ name }) => name === own)?.observed?.report?.node?.suspects;

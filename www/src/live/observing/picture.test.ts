@@ -23,6 +23,7 @@ function snapshotOf(members: Member[], copies: NodeCopy[], more: Partial<Sources
   const sources = {
     ring: ringOf([0, 1, 2]),
     members,
+    formerMembers: [],
     placement: { angle: 0.1, replicas: [10, 20] },
     copies: { copies, newest, unreported, dots: {} },
     replay: { requests: [], handoff: null, news: null },
@@ -58,7 +59,7 @@ test('a killed node keeps its last value, but a silent one is not guessed', () =
     [0, 'replica', 'milk'],
     [2, 'hint', 'eggs'],
   ]);
-  expect(snap.live?.unreported).toEqual([1]);
+  expect(snap.key?.unreported).toEqual([1]);
   expect(snap.state.nodes).not.toHaveProperty('N20');
   expect(snap.state.nodes.N30?.hints).toEqual([{ for: 'N10', key: 'cart' }]);
 });

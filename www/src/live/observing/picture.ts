@@ -19,7 +19,7 @@ import type {
   Version,
 } from '../../engine/types';
 import { isCartKey } from './carts';
-import { HOSTS, type Member, partitionOf } from './members';
+import { type FormerMember, HOSTS, type Member, partitionOf } from './members';
 import { FLIGHT_MS, type Flight, type Replay, type ShownRequest } from './replay';
 
 export interface KeySources {
@@ -33,6 +33,7 @@ export interface Sources extends KeySources {
   /** The newest view that a node has reported. */
   ring: Ring;
   members: readonly Member[];
+  formerMembers: readonly FormerMember[];
   fateOf(exchange: string): RequestFate;
   replay: Pick<Replay, 'requests' | 'handoff' | 'news'>;
   /** The name of every node that has been a member, by its id. */
@@ -65,6 +66,7 @@ export class Picture {
 
   snapshot(): Snapshot {
     const { members, replay, key, copies, faultAt, mask, isShop, tints, zones } = this.#sources;
+    const { formerMembers } = this.#sources;
     const ring = this.#ring();
     const view = this.keyView(ring, this.#sources);
     const news = this.#news();
@@ -79,17 +81,15 @@ export class Picture {
       now: Math.max(faultAt, news?.updated_ms ?? 0, requestAt, handoffAt),
       state: { nodes: this.#nodes(view) },
       spots: view ? { [mask(key)]: spotOf(view) } : {},
-      live: {
-        tints,
-        zones,
-        faultAt,
-        places: members.map(({ host }) => (host && !isShop ? HOSTS[host].word : '')),
-        unreported: this.#indices(copies.unreported),
-        dots: copies.dots,
-        handoff: this.#handoff(),
-        // The first minute ends with a handoff that follows a fault, and begins again after it.
-        isHandedOff: faultAt > 0 && handoffAt > Math.max(faultAt, requestAt),
-      },
+      tints,
+      zones,
+      fault_ms: faultAt,
+      places: members.map(({ host }) => (host && !isShop ? HOSTS[host].word : '')),
+      // A killed node may have stored a write after its last report.
+      unreported: [...members.filter(mayStoreMore), ...formerMembers].map(({ name }) => name),
+      leavers: formerMembers.flatMap(({ name, isTransferring }) => (isTransferring ? name : [])),
+      dots: copies.dots,
+      handoff: this.#handoff() ?? null,
     };
   }
 
@@ -303,6 +303,9 @@ export function spotOf({ angle, partition, walk }: KeyView): Spot {
   const list = walk.map(({ node }) => node);
   return { angle, partition, list, first: list[0] ?? -1 };
 }
+
+const mayStoreMore = ({ state, observed }: Member): boolean =>
+  state !== 'up' && !observed?.report?.killed?.isDiskLost;
 
 const isDrawn = ({ outcome, shownAt, isHeld }: ShownRequest): boolean =>
   outcome !== 'pending' || isHeld || performance.now() - shownAt < PENDING_MS;

@@ -35,8 +35,8 @@ export interface Situation {
   /** A sentence for each fault that disturbs the ring without blocking it, such as a slow node. */
   impairments: readonly string[];
   name(node: number): string;
-  /** What the reports of a live ring leave open. */
-  live?: {
+  /** What the nodes' reports leave open. Absent if nothing is. */
+  gaps?: {
     /** The members that do not report. */
     silent: readonly string[];
     /** The members that are down because their window was closed. */

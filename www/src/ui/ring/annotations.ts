@@ -59,9 +59,14 @@ export const centreSize = (g: Geometry): number =>
   Math.min(fontSize(g), Math.max(fontSize(g, 1), g.orbit / 9));
 
 /** Returns the room that the count in the centre takes in Learn, or null if there is none. */
-export function centreBox(app: Deps, g: Geometry, view: KeyView | null): Box | null {
+export function centreBox(
+  app: Deps,
+  g: Geometry,
+  view: KeyView | null,
+  labelling: Labelling,
+): Box | null {
   if (!g.plain) return null;
-  const { op, news } = focusOf(app.run, view?.key ?? '', true);
+  const { op, news } = focusOf(app.run, view?.key ?? '', labelling !== 'reported');
   const size = news && !g.isSmall ? newsSize(g) : centreSize(g);
   if (news) return boxAround({ x: 0, y: size * 0.4 }, { width: size * 7, height: size * 3.6 });
   const quorum = { width: size * 4.6, height: size * 3.5 };
@@ -76,8 +81,11 @@ export function centreRoom(g: Geometry, { x, y }: Point = ORIGIN): Box {
 
 const newsSize = (g: Geometry): number => Math.max(centreSize(g), g.s / 17);
 
-/** With `copies`, neither clients nor the key have a label: the whiteboard has its own. */
-export type Labelling = 'none' | 'copies' | 'all';
+/**
+ * With `copies`, neither clients nor the key have a label: the whiteboard has its own. `reported` is
+ * like `all`, with the clients' latencies and the nodes' suspicions.
+ */
+export type Labelling = 'none' | 'copies' | 'all' | 'reported';
 
 /** Appends the space that it uses to `taken`. */
 export function annotations(
@@ -87,7 +95,8 @@ export function annotations(
   taken: Box[],
   labelling: Labelling,
 ) {
-  const focus = focusOf(app.run, view?.key ?? '', g.plain, lessonLook(app)?.op);
+  const isPlain = g.plain && labelling !== 'reported';
+  const focus = focusOf(app.run, view?.key ?? '', isPlain, lessonLook(app)?.op);
   const transfers = g.isSmall ? transfersIn(app, focus) : null;
   const size = centreSize(g);
   // The centre is always reserved, so that labels do not move when it fills.
@@ -130,7 +139,7 @@ function activity(app: Deps, g: Geometry, { op, news, handoff }: Focus, size: nu
     const route = `${run.nodeName(handoff.node ?? 0)} → ${run.nodeName(handoff.peer ?? 0)}`;
     return svg`${edge}${isLesson ? drawCount(route, 'hint delivered', size) : nothing}`;
   }
-  const isGossipOnly = g.plain && !g.isSmall && !run.snap?.key && !run.snap?.live;
+  const isGossipOnly = g.plain && !g.isSmall && !run.snap?.key;
   if (isGossipOnly && !op?.coordinator) return drawExchanges(g, run.marks, run.frame.now);
   if (!op?.coordinator) return isLesson ? agreement(run, size) : nothing;
   if (!isShown(g, run.nodeIndex(op.coordinator))) return nothing;
@@ -243,11 +252,13 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
     pending.push({ label, isOptional, place, line: (placed) => leader(g, node, placed) });
   };
 
-  const { ops = [], live } = run.snap ?? {};
-  const requests = focus.labelling === 'all' ? ops : [];
+  const { ops = [], places = [] } = run.snap ?? {};
+  const isReported = focus.labelling === 'reported';
+  const hasClients = focus.labelling !== 'copies';
+  const requests = hasClients ? ops : [];
   const clients = clientLabels(
     requests.filter((op) => op.key === view?.key && isShown(g, run.nodeIndex(op.via ?? ''))),
-    live !== undefined,
+    isReported,
     view ? lostWrite(run, view) : undefined,
   );
   if (clients.length === 0 && isFirstMinute(app)) {
@@ -274,7 +285,7 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
     });
   }
 
-  if (view && focus.labelling === 'all') {
+  if (view && hasClients) {
     const text = `${isShop(run) ? view.key : keyText(view, run.snap?.ring, run.labels)} ↻`;
     const label = set({ of: 'Hash', look: 'bare', lines: [{ kind: 'role', text }] }, 1.1);
     const place = (placer: Placer) => placer.beside(keyAt(g, view.angle), 14 * g.k + 4, label);
@@ -282,14 +293,15 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
   }
 
   const hasClocks = !g.phone && !isShop(run) && (view?.alive.length ?? 0) > 1;
-  const hasPlaces = !g.phone || new Set(live?.places).size > 1;
+  const hasPlaces = !g.phone || new Set(places).size > 1;
   const look = lessonLook(app);
   const detail = {
     look,
     hasClocks,
     isNumbered: g.onCircle && !isShop(run),
     hasPlaces,
-    isNamed: live ? isShop(run) : g.nodes > 8,
+    isNamed: isReported ? isShop(run) : g.nodes > 8,
+    namesMissing: !hasClients,
   };
   const cards = view
     ? replicaLabels(run, view, { ...detail, asked: app.ui?.spotlight?.asked })
@@ -315,10 +327,8 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
       true,
     );
   }
-  // The other live nodes say where they run, as far as there is room.
-  for (const [node, text] of g.nodes <= SMALL_RING && hasPlaces && live
-    ? live.places.entries()
-    : []) {
+  // The other nodes say where they run, as far as there is room.
+  for (const [node, text] of g.nodes <= SMALL_RING && hasPlaces ? places.entries() : []) {
     if (!text || carded.some((one) => one.node === node)) continue;
     const of = `Host of ${run.nodeName(node)}`;
     const label = set({ of, look: 'bare host', lines: [{ kind: 'role', text }] }, 0.9);

@@ -1,6 +1,7 @@
 /** Draws failure detection beside Ann's cart: gossip, the age of each node's news, and suspicions. */
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
+import { listed } from '../../../shared/prose.ts';
 import { type Detection, type Ends, EXCHANGE_MS } from '../../state/detection';
 import type { RunView } from '../../state/run-store';
 import { drawMark } from '../marks';
@@ -80,7 +81,7 @@ export function drawBadge(
   const drawing =
     badge.is === 'suspicion'
       ? svg`<g class="suspicion" transform=${at} role="img"
-          aria-label="${badge.node} suspects ${badge.suspects.join(' and ')}">${plate(0)}</g>`
+          aria-label="${badge.node} suspects ${listed(badge.suspects)}">${plate(0)}</g>`
       : svg`<circle class="news-timer" r=${g.disc + 3} pathLength="1" stroke-dasharray="${1 - badge.share} 1"
           transform="translate(${pt(nodeAt(g, node))}) rotate(-90)" />
         <g class="news-age" transform=${at} role="img"

@@ -182,6 +182,16 @@ export class RingFigure {
   /** Opens an example of a count on one side of a partition. */
   protected openCount?: OpenCount;
 
+  /** A larger ring shows no values. */
+  protected get smallMax(): number {
+    return this.isOverview ? ONE_TOKEN_MAX : SMALL_RING;
+  }
+
+  /** Whether the keys' marks are inside the ring, where they leave no room for a key's walk. */
+  protected get hasInnerMarks(): boolean {
+    return false;
+  }
+
   protected get labelling(): Labelling {
     return 'all';
   }
@@ -287,17 +297,10 @@ export class RingFigure {
   }
 
   protected geometry(): Geometry {
-    const { ring, live } = this.#app.run.snap ?? {};
-    // A live ring has no other view, so it shows its values at any size.
-    const { isOverview } = this;
-    const smallMax = live ? Infinity : isOverview ? ONE_TOKEN_MAX : SMALL_RING;
+    const { ring } = this.#app.run.snap ?? {};
+    const { isOverview, smallMax, hasInnerMarks } = this;
     const style = { phone: this.#app.ui.isPhone, plain: this.isPlain, smallMax };
-    const box = {
-      ...this.box,
-      ...style,
-      textScale: textScale(),
-      hasInnerMarks: live && isOverview,
-    };
+    const box = { ...this.box, ...style, textScale: textScale(), hasInnerMarks };
     const given =
       ring && this.standsAtTokens && ring.nodes.length <= smallMax ? givenTurns(ring) : null;
     const turns = given ?? (ring ? turnsOf(ring, smallMax) : null);
@@ -332,7 +335,6 @@ export class RingFigure {
     const { ring } = snap;
     const view = this.keyView;
     const focusNode = selection.tab === 'node' ? selection.node : -1;
-    const partitions = snap.live ? '' : `, ${ring.partitions} partitions`;
     const hit = hitRadius(g, this.coarse.matches);
     const beliefs = g.plain ? [] : (snap.beliefs ?? []);
     const { isOverview, shop } = this;
@@ -347,7 +349,7 @@ export class RingFigure {
       ...this.obstacles(g, beliefs),
     ];
     this.taken = taken;
-    this.#centre = isOverview ? null : centreBox(this.#app, g, view);
+    this.#centre = isOverview ? null : centreBox(this.#app, g, view, this.labelling);
     const keys = this.keyNames();
     const nodes = [...ring.nodes.keys()].filter((node) => isShown(g, node));
     const focus = {
@@ -368,7 +370,7 @@ export class RingFigure {
     return html`<p class="unseen" ?data-announce=${hasNumbers(ring, run.labels)}
       >${isOverview ? nothing : describeRing(g, run, ring, view)}</p><svg class="ring"
       viewBox="${-g.width / 2} ${-g.height / 2} ${g.width} ${g.height}"
-        role="group" aria-label="Ring of ${ring.nodes.length} nodes${partitions}"
+        role="group" aria-label="Ring of ${ring.nodes.length} nodes, ${ring.partitions} partitions"
         @keydown=${this.#keys} @click=${this.#click} @focusin=${this.#focused}
         @focusout=${this.#pointing} @pointerover=${this.#pointing} @pointerleave=${this.#pointing}>
       ${onEachRing(g, (one) => svg`${this.#rim(one, ring, focus)}<circle class="dial" r=${g.out - g.band} />`)}
@@ -376,7 +378,7 @@ export class RingFigure {
       ${isOverview ? shop?.belowNodes(g) : drawCuts(g, ring.cuts ?? [])}
       ${onEachRing(g, (one) => drawCuts(one, ring.clogs ?? [], 'clog'))}
       ${snap.health && this.hasMarks && !g.split && !(ui.spotlight && view) ? this.marks.draw(g, snap.health, isOverview && view !== null, shop?.circledKeys) : nothing}
-      ${view && !g.onCircle && !(snap.live && isOverview) ? onEachRing(g, (one) => drawWalk(one, view, ring.n)) : nothing}
+      ${view && !g.onCircle && !this.hasInnerMarks ? onEachRing(g, (one) => drawWalk(one, view, ring.n)) : nothing}
       ${nodes.map((node, i) => this.#drawNode(g, node, hit, this.tabStop === i))}
       ${drawNumbers(g, numbers)}
       ${this.#beliefs(g, beliefs, holdersOutside(g, stacks))}
@@ -412,7 +414,7 @@ export class RingFigure {
     const node = this.#node(index, hit, stop);
     const draw = g.dots ? drawDot : drawNode;
     const drawn = () => draw(g, { ...node, label: nodeLabel(this.#app, index) });
-    const place = snap?.live?.places[index];
+    const place = snap?.places?.[index];
     return guard([g, place, ...Object.values(node), ...frame.nodeData(index)], drawn);
   }
 

@@ -4,8 +4,10 @@ import type { News } from '../../engine/news';
 import { faultAtOf, type Handoff } from '../../engine/protocol';
 import type { OpView } from '../../engine/types';
 import { countedAnswersOf } from '../../state/acknowledgements';
+import { quorumText } from '../../state/request-names';
 import type { RunView } from '../../state/run-store';
 import { isShop, isShopCart } from '../../state/shop/scenario';
+import { hasMade } from '../../state/versions';
 import { SMALL_RING } from '../tint';
 import type { Quorum } from './activity';
 import { hasLocalDetection, loadLabels } from './labels';
@@ -21,7 +23,7 @@ export interface Focus {
 const LINGER_MS = 8000;
 
 /**
- * `key` is the selected key, or empty. `isPlain`: the ring has Learn's style. `chosen` is a request
+ * `key` is the selected key, or empty. `isPlain`: the ring has the course's style. `chosen` is a request
  * that stands in place of the key's latest one.
  */
 export function focusOf(run: RunView, key: string, isPlain = false, chosen = ''): Focus {
@@ -33,7 +35,7 @@ export function focusOf(run: RunView, key: string, isPlain = false, chosen = '')
   const { now } = snap;
   // The course teaches that only requests cause suspicion, so it does not show gossip's detector.
   const isSuspicion = snap.news?.kind === 'failure' || snap.news?.kind === 'recovery';
-  const isHidden = isPlain && key && isSuspicion && !snap.live && !hasLocalDetection(run);
+  const isHidden = isPlain && key && isSuspicion && !hasLocalDetection(run);
   const news = isHidden ? null : snap.news;
   const isSpreading = news && news.uninformed.length > 0;
   // Beside load bars, the arrows of finished gossip would look like transfers of keys.
@@ -55,8 +57,12 @@ export function focusOf(run: RunView, key: string, isPlain = false, chosen = '')
 
 export function quorumOf(run: RunView, op: OpView): Quorum {
   const isSloppy = run.snap?.ring.quorum === 'sloppy';
-  const counted = countedAnswersOf(op, isSloppy);
+  // A coordinator counts its own copy before that is on its disk, so a crash can take it away.
+  const { key: view } = run.snap ?? {};
+  const isReported = view?.key === op.key && op.made && !view.unreported?.length;
+  const isStored = view?.holders.some(({ versions }) => versions.some((one) => hasMade(op, one)));
+  const isGone = op.outcome !== 'ok' && isReported && !isStored;
+  const counted = isGone ? [] : countedAnswersOf(op, isSloppy);
   const replies = counted.map(({ node }) => ({ node: run.nodeIndex(node), name: node }));
-  const title = `${op.kind === 'get' ? 'R' : 'W'} = ${op.need}`;
-  return { title, need: op.need, replies, tints: tintsOf(run.snap) };
+  return { title: quorumText(op.kind, op.need), need: op.need, replies, tints: tintsOf(run.snap) };
 }

@@ -3,6 +3,7 @@
  * these statements against the nodes. `labels.ts` puts them into words.
  */
 
+import type { ShownKey } from '../../engine/protocol';
 import type { Holder, KeyView, OpView, Version } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
 import { descendsFrom, hasMade, includes, makerOf, wasDeleted } from '../../state/versions';
@@ -64,18 +65,16 @@ function withoutOlderHints(held: Holder[], view: KeyView): Holder[] {
 /** Returns a statement for each node that stores the key, or should, or was asked for it. */
 export function copyStatements(
   run: RunView,
-  view: KeyView & { unreported?: number[] },
+  view: ShownKey,
   asked: readonly number[] = [],
 ): CopyStatement[] {
   const n = run.snap?.ring.n ?? 0;
-  const live = run.snap?.live;
-  const unreported = view.unreported ?? live?.unreported;
   const byNode = new Map<number, Holder[]>();
   for (const { node, place } of view.walk) {
     if (place && place <= n) byNode.set(node, []);
   }
   for (const one of view.holders) byNode.set(one.node, [...(byNode.get(one.node) ?? []), one]);
-  const hasBuffer = !live && run.settings.write_buffer > 0;
+  const hasBuffer = run.settings.write_buffer > 0;
   const write = lostWrite(run, view);
   const losers = new Set(write?.answers.map(({ node }) => run.nodeIndex(node)));
   for (const node of [...losers, ...asked]) if (!byNode.has(node)) byNode.set(node, []);
@@ -99,7 +98,7 @@ export function copyStatements(
     return {
       node,
       role: owners.length > 0 ? { is: 'hint', owners, older } : replica,
-      state: unreported?.includes(node) ? 'unknown' : freshness(versions, view),
+      state: view.unreported?.includes(node) ? 'unknown' : freshness(versions, view),
       versions,
       isDown,
       medium: run.snap?.buffering?.includes(node) ? 'memory' : isOnDisk ? 'disk' : undefined,
@@ -123,15 +122,15 @@ export function needsDots(run: RunView, { alive, holders }: KeyView): boolean {
     siblings.some((one) =>
       siblings.some((other) => other !== one && descendsFrom(other.clock, one.clock)),
     );
-  const dots = run.snap?.live?.dots;
+  const dots = run.snap?.dots;
   const isDotted = dots ? Object.keys(dots).length > 0 : run.versioning === 'dotted';
   return isDotted && [alive, ...holders.map(({ versions }) => versions)].some(hasOrder);
 }
 
 /** Returns a version's dot, such as `A:2`, if the page knows it. */
 export function dotOf(run: RunView, version: Version): string | undefined {
-  const { live, ops = [] } = run.snap ?? {};
-  if (live) return live.dots[version.id];
+  const { dots, ops = [] } = run.snap ?? {};
+  if (dots) return dots[version.id];
   const entries = Object.entries(version.clock);
   const write = makerOf(version, ops);
   // A request names only one of its coordinators.

@@ -92,14 +92,16 @@ function suspicionOf(run: RunView, node: number, look?: Look): string {
 }
 
 export const hasLocalDetection = (run: RunView): boolean =>
-  !run.snap?.live && run.settings.failure_detection === 'local';
+  run.settings.failure_detection === 'local';
 
 export interface ReplicaDetail {
   hasClocks: boolean;
   /** Only nodes at their true positions are numbered, so that the numbers run clockwise. */
   isNumbered: boolean;
-  /** Whether to say where a live node runs. */
+  /** Whether to say where a node runs, if that is known. */
   hasPlaces: boolean;
+  /** Whether a replica that has only some of the siblings says so. */
+  namesMissing?: boolean;
   /** Among many nodes a card may stand beside a neighbour, so it names its own. */
   isNamed?: boolean;
   /** Further nodes that get a card. */
@@ -145,7 +147,6 @@ function isLastSaved(run: RunView, key: string, { state, versions }: CopyStateme
 
 /** One label for each node that stores the key, or should. */
 export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail): NodeLabel[] {
-  const live = run.snap?.live;
   const hasDots = needsDots(run, view);
   const clockOf = (version: Version): string | undefined => {
     const dot = hasDots && dotOf(run, version);
@@ -158,24 +159,24 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
     const state = isSaved ? 'current' : copy.state;
     const [role, isHint] = [roleText(copy, detail.isNumbered), copy.role.is === 'hint'];
     // Two carts of one item each would otherwise look like one cart with both.
-    const isPair = isShop(run) && !live && state === 'concurrent' && versions.length === 2;
+    const isPair = isShop(run) && state === 'concurrent' && versions.length === 2;
+    const isPartial = detail.namesMissing && !copy.isDown && versions.length < view.alive.length;
+    const concurrency = isPartial ? 'lacks a sibling' : isPair ? '2 versions' : state;
     const notes = [
       isHint && run.snap?.ring.quorum === 'strict' && 'not counted',
       isSaved && 'last saved',
-      copy.isDown && (live ? 'killed' : 'down'),
-      (state === 'stale' || (state === 'concurrent' && !isHint)) &&
-        (live && state === 'concurrent' && !copy.isDown && versions.length < view.alive.length
-          ? 'lacks a sibling'
-          : isPair
-            ? '2 versions'
-            : state),
+      copy.isDown && 'down',
+      state === 'stale' && state,
+      state === 'concurrent' && !isHint && concurrency,
     ];
     const note = notes.filter(Boolean).join(', ');
     const status = note ? [role.replace(/^replica ?/, ''), note] : [role];
     const owner = detail.isNamed && run.nodeName(node);
     // A longer note leaves no room for the place.
     const hasPlace = detail.hasPlaces && note.length <= 'concurrent'.length;
-    const text = [owner, ...status, hasPlace && live?.places[node]].filter(Boolean).join(' · ');
+    const text = [owner, ...status, hasPlace && run.snap?.places?.[node]]
+      .filter(Boolean)
+      .join(' · ');
     const clocks = detail.hasClocks && !isHint ? clockOf : undefined;
     return {
       node,
@@ -221,7 +222,8 @@ export function sharedLabels(labels: readonly NodeLabel[]): NodeLabel[] {
 export function loadLabels(run: RunView, before?: readonly number[]): NodeLabel[] {
   const keys = (run.snap?.ring.nodes ?? []).map((_, node) => run.frame.nodeKeys(node));
   const most = Math.max(0, ...keys);
-  if (run.snap?.live || most < MANY_KEYS) return [];
+  // A node that is down does not report its number of keys.
+  if (run.snap?.unreported || most < MANY_KEYS) return [];
   // A full bar stands for all distinct keys, so that its scale survives a join.
   const distinct = keys.reduce((sum, stored) => sum + stored, 0) / (run.snap?.ring.n ?? 1);
   const change = (by: number) => (by ? ` (${by > 0 ? '+' : '−'}${Math.abs(by)})` : '');
@@ -273,11 +275,11 @@ export function clientLabel(statement: ClientStatement, hasLatency = false): Cli
   };
 }
 
-/** The most recent clients. A live ring reports true latencies, but no contexts. */
+/** The most recent clients. The nodes' reports have true latencies, but no contexts. */
 export function clientLabels(
   ops: readonly OpView[],
-  isLive: boolean,
+  areReported: boolean,
   lost?: OpView,
 ): ClientLabel[] {
-  return clientStatements(ops, !isLive, lost).map((one) => clientLabel(one, isLive));
+  return clientStatements(ops, !areReported, lost).map((one) => clientLabel(one, areReported));
 }

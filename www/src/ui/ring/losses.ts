@@ -5,7 +5,7 @@ import type { ActionKind, KeyView, OpView } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
 import { hasMade } from '../../state/versions';
 
-/** Returns that write, if the simulator lists it as destroyed or discarded. */
+/** Returns that write, if the ring's health lists it as destroyed or discarded. */
 export function lostWrite(run: RunView, view: KeyView): OpView | undefined {
   const ops = run.snap?.ops ?? [];
   const latest = ops.find((op) => op.key === view.key && op.kind !== 'get' && op.outcome === 'ok');
@@ -14,7 +14,7 @@ export function lostWrite(run: RunView, view: KeyView): OpView | undefined {
 
 /** Whether a put is lost, with a disk or to the versioning. */
 export function isLostWrite({ snap }: RunView, { alive }: KeyView, write: OpView): boolean {
-  if (write.kind !== 'put' || !snap?.health || snap.live) return false;
+  if (write.kind !== 'put' || !snap?.health || snap.unreported?.length) return false;
   const isOwn = (one: { id: string }): boolean => hasMade(write, one);
   const isListed = [...snap.health.lost, ...snap.health.discarded].some(isOwn);
   // The version of a second coordinator may have survived.
@@ -38,8 +38,7 @@ export function hasLostBuffer(run: RunView, { key }: KeyView, node: number): boo
   );
 }
 
-/** Returns the kind of a simulated node's latest crash, which says what became of its disk. */
+/** Returns the kind of a node's latest crash, which says what became of its disk. */
 export function latestCrash(run: RunView, node: number): ActionKind | undefined {
-  const crashes = run.snap?.live ? [] : run.actions.filter(isCrash);
-  return crashes.findLast((crash) => nodeOf(crash) === run.nodeName(node))?.kind;
+  return run.actions.findLast((one) => isCrash(one) && nodeOf(one) === run.nodeName(node))?.kind;
 }

@@ -68,13 +68,12 @@ export function givenTurns({ nodes, hash_space }: Ring): number[] | null {
  * node takes the one that is furthest from it on the ring.
  */
 export function tintsOf(
-  snap: Pick<Snapshot, 'ring' | 'live' | 'actions'> | null,
+  snap: Pick<Snapshot, 'ring' | 'zones' | 'tints' | 'actions'> | null,
 ): number[] | undefined {
   const byZone = snap && zoneTints(snap);
   if (byZone) return byZone;
   const length = snap?.ring.nodes.length ?? 0;
-  if (!snap || snap.live || length <= SMALL_RING || length > ONE_TOKEN_MAX)
-    return snap?.live?.tints;
+  if (!snap || snap.tints || length <= SMALL_RING || length > ONE_TOKEN_MAX) return snap?.tints;
   const turns = givenTurns(snap.ring);
   const tints = [...Array(SMALL_RING).keys()];
   for (let node = SMALL_RING; node < length; node++) {

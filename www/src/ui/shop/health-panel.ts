@@ -37,11 +37,11 @@ const ADVICE = 'Dynamo does not replace a dead node by itself.';
 const uncounted = (partitions: number): string =>
   `No replica of ${count(partitions, 'partition')} responds. Their keys may be missing here.`;
 
-function caveats({ report, noun, live }: Situation): TemplateResult {
+function caveats({ report, noun, gaps }: Situation): TemplateResult {
   const ranges = html`<p class="detail">Each mark shows the worst state in a range of ${noun}s.</p>`;
   return html`${report.ranges.length ? ranges : nothing}
-    ${live?.isEstimate ? html`<p class="detail">These counts are estimates.</p>` : nothing}
-    ${live?.uncounted ? html`<p class="detail">${uncounted(live.uncounted)}</p>` : nothing}`;
+    ${gaps?.isEstimate ? html`<p class="detail">These counts are estimates.</p>` : nothing}
+    ${gaps?.uncounted ? html`<p class="detail">${uncounted(gaps.uncounted)}</p>` : nothing}`;
 }
 
 const PICTURE_TITLES: Record<StepPicture, string> = {

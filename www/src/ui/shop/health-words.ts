@@ -19,8 +19,8 @@ const NOTICED_MS = 2000;
 export const listOf = (names: readonly string[]): string =>
   names.length > NAMES_MAX ? `${names.length} nodes` : listed(names);
 
-export const memberCount = ({ report, running, live }: Situation): number =>
-  running.length + new Set([...report.health.outstanding.down, ...(live?.silent ?? [])]).size;
+export const memberCount = ({ report, running, gaps }: Situation): number =>
+  running.length + new Set([...report.health.outstanding.down, ...(gaps?.silent ?? [])]).size;
 
 export function elapsed(ms: number): string {
   const whole = Math.floor(ms / 1000);
@@ -147,7 +147,7 @@ export const zoneClause = (
 
 /** A live ring knows that a window has closed, but not why any other node has gone silent. */
 function absences(situation: Situation): (string | false)[] {
-  const { closed = [], silent = [] } = situation.live ?? {};
+  const { closed = [], silent = [] } = situation.gaps ?? {};
   const [zone, another] = asZones(situation.zones ?? [], closed);
   const windows =
     zone && !another
@@ -165,7 +165,7 @@ function obstacles(situation: Situation): string[] {
   const members = memberCount(situation);
   const { outstanding, keys } = report.health;
   const { full, refused, need_handoff, need_anti_entropy } = outstanding;
-  const { closed = [], silent = [] } = situation.live ?? {};
+  const { closed = [], silent = [] } = situation.gaps ?? {};
   const down = outstanding.down.filter((node) => !closed.includes(node) && !silent.includes(node));
   const erased = down.filter((node) => situation.erased?.includes(node));
   const disks =
@@ -252,7 +252,7 @@ function turningPoint(situation: Situation): string {
 }
 
 function whyUnknown(situation: Situation): string {
-  const { silent = [], problem = '' } = situation.live ?? {};
+  const { silent = [], problem = '' } = situation.gaps ?? {};
   if (silent.length === 0) return `The check is incomplete: ${problem}.`;
   if (silent.length === memberCount(situation)) return 'No node reports.';
   return `${zoneClause(situation, silent, 'does', 'do')} not respond.`;
@@ -270,7 +270,7 @@ export function reason(situation: Situation): string {
   if (cause) return cause;
   if (status === 'recovering') return 'Some messages were late or lost.';
   if (keys.replicated + keys.lost === 0)
-    return `All nodes are up.${situation.live?.hasKeys ? '' : ' Nothing is stored yet.'}`;
+    return `All nodes are up.${situation.gaps?.hasKeys ? '' : ' Nothing is stored yet.'}`;
   return `All nodes are up, and every ${keys.lost ? 'other ' : ''}${noun} has ${count(n, 'replica')}.`;
 }
 

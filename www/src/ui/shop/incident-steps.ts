@@ -98,7 +98,7 @@ function happened(account: Account, causes: readonly RunAction[]): Step {
   // A lost disk, a join and a removal have no duration.
   const hasDuration = causes.every((it) => it.fault && it.kind !== 'erase');
   // A real node can restart before the page has missed it.
-  const hasTime = to_ms > account.now || (hasDuration && !(account.live && to_ms === from_ms));
+  const hasTime = to_ms > account.now || (hasDuration && !(account.gaps && to_ms === from_ms));
   return {
     title: `${named.join('. ')}${more}`,
     details: hasTime && areTogether(causes) ? [time] : [],
@@ -316,8 +316,8 @@ function phaseOf(
  * this step replaces those of the previous incident.
  */
 function silenceSteps(situation: Situation): Step[] | undefined {
-  const { incident, live, report } = situation;
-  const { silent = [] } = live ?? {};
+  const { incident, gaps, report } = situation;
+  const { silent = [] } = gaps ?? {};
   const isOpen = report.recovery?.ended_ms === null && !report.recovery.is_passing;
   if (silent.length === 0 || !incident || isOpen) return undefined;
   const title = zoneClause(situation, silent, 'does not respond', 'do not respond');
@@ -361,6 +361,8 @@ export function repairNote({ report: { recovery, health }, noun }: Situation): s
   const { waiting, intact, is_complete } = recovery.repairs;
   if (!is_complete) return `Which ${noun}s need repair is known only once their replicas respond.`;
   const need = `${waiting ? count(waiting, noun) : `No ${noun}`} ${waiting > 1 ? 'need' : 'needs'} repair.`;
-  const kept = `${count(intact, noun)} ${plural(intact, 'is', 'are')} intact on a node that is down.`;
+  const { hinted, under_replicated, offline } = health.keys;
+  const short = count(hinted + under_replicated + offline, noun);
+  const kept = `Of the ${short} short of a replica, ${intact} ${plural(intact, 'has', 'have')} all ${plural(intact, 'its', 'their')} writes on the node that is down.`;
   return intact > 0 ? `${kept} ${need}` : need;
 }
