@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { markedAccountOf } from '../../account/account';
+import type { Facts } from '../../account/facts';
 import { nodeOf } from '../../engine/actions';
 import { Cart } from '../../narrator/cart';
 import { CartOutlook } from '../../narrator/cart-outlook';
@@ -68,11 +69,17 @@ export class PartitionFigure {
 
   get caption(): string {
     if (!this.#isChanged) return this.#caption || (STEPS[this.#at]?.meanwhile ?? '');
+    const { facts } = this;
+    return facts ? markedAccountOf(facts) : '';
+  }
+
+  /** What the account of the reader's fault is made from, once the run has come to rest. */
+  get facts(): Facts | undefined {
     const cart = this.#cart;
-    if (!cart?.view || this.#isPaused || !this.#ahead.isAtRest) return '';
+    if (!cart?.view || this.#isPaused || !this.#ahead.isAtRest) return undefined;
     const [request] = cart.shown;
     const node = nodeOf(cart.snap.actions.at(-1) ?? { nodes: [], others: [] }) || undefined;
-    return markedAccountOf(cart.facts(request, { node, outlook: this.#ahead.current }));
+    return cart.facts(request, { node, outlook: this.#ahead.current });
   }
 
   async next(): Promise<void> {
