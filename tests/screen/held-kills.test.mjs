@@ -4,7 +4,7 @@ import { beforeAll, expect, test } from 'vitest';
 import { KILLS, REQUESTS, simulate } from '../e2e/support/simulated-kill';
 import { loadModule } from '../stack/world.mjs';
 import { ALL, caption, finish, holdersOf, pauseAfter, withCart } from './held.mjs';
-import { flawsOfAccount } from './witness.mjs';
+import { flawsOfAccount, flawsOfClaims } from './witness.mjs';
 
 beforeAll(loadModule);
 
@@ -33,14 +33,14 @@ test.each(ALL ? KILLS : KILLS.filter(isInSample))(
       expect(senders).not.toContain(one.world.machine(node).id);
 
       // The account is true at once, because it has not waited for a replay.
-      expect(one.narration().statement).toMatchObject({ is: 'account', facts: { request: op } });
-      const flawsOf = (text) => flawsOfAccount(one.truth(), { request: op }, text);
-      expect(flawsOf(caption(one)), caption(one)).toEqual([]);
+      const { statement } = one.narration();
+      expect(statement).toMatchObject({ is: 'account', facts: { request: op } });
+      expect(flawsOfAccount(one.truth(), statement.facts), caption(one)).toEqual([]);
       for (const lie of [
-        `${node === 'F' ? 'E' : 'F'} is down.`,
-        'B lost the hint for C with its disk.',
+        { is: 'absent', absent: { nodes: [node === 'F' ? 'E' : 'F'], how: 'down' } },
+        { is: 'hints-lost', holders: ['B'], owners: ['C'], count: 1 },
       ])
-        expect(flawsOf(`${caption(one)} ${lie}`)).toContain(`false: ${lie}`);
+        expect(flawsOfClaims(one.truth(), statement.facts, [lie])).toContain(`false: ${lie.is}`);
       expect(one.ring.run.snap.ops[0].outcome).toBe(op.outcome);
       await one.check();
     }),

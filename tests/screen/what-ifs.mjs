@@ -61,10 +61,11 @@ async function story(name, step, hasSteps) {
 }
 
 /** Judges what is said of Ann's cart, if that is an account. */
-function verdictOn({ run }, moved_ms, request, text) {
+function verdictOn({ run }, moved_ms, facts) {
+  const request = facts?.request?.id;
   const whatIf = { scenario: run.kept, moved_ms, now_ms: run.frame.now, key: CART, request };
   const witness = new Replay(whatIf);
-  return { witness, flaws: text ? accountFlaws(witness, text) : [] };
+  return { witness, flaws: facts ? accountFlaws(witness, facts) : [] };
 }
 
 /** `command` replaces the press during which the run is paused. */
@@ -91,9 +92,8 @@ async function firstMinute(presses, during_ms, command) {
     const moved_ms = run.frame.now;
     await settle();
     const { statement } = told();
-    const text = sentenceOf(statement);
-    const account = statement.is === 'account' && text;
-    return { lines: [text], ...verdictOn(app, moved_ms, statement.facts?.request?.id, account) };
+    const facts = statement.is === 'account' ? statement.facts : undefined;
+    return { lines: [sentenceOf(statement)], ...verdictOn(app, moved_ms, facts) };
   };
   return { app, move };
 }
@@ -122,7 +122,7 @@ async function partitionFigure(presses) {
     await app.actions.command(commandOf(app, words));
     const moved_ms = app.run.actions.at(-1).from_ms;
     const text = await vi.waitUntil(() => figure.caption, 60_000);
-    return { lines: [text], ...verdictOn(app, moved_ms, app.run.snap.ops[0].id, text) };
+    return { lines: [text], ...verdictOn(app, moved_ms, figure.facts) };
   };
   return { app, move };
 }

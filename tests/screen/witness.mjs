@@ -1,6 +1,7 @@
 // Puts the account of a ring's `truth`, which `claims.mjs` describes, to the judge in www/src/account.
 
-import { accountFlaws } from '../../www/src/account/oracle-judge.test-support';
+import { accountOf, claimsOf } from '../../www/src/account/account';
+import { claimFlaws, formFlaws } from '../../www/src/account/oracle-judge.test-support';
 import { Replay } from '../../www/src/account/oracle-replay.test-support';
 import { Witness } from '../../www/src/account/oracle-witness.test-support';
 
@@ -78,21 +79,28 @@ function witnessOf(truth, request, hidden, made) {
   return witness;
 }
 
+export const flawsOfAccount = (truth, facts) => [
+  ...flawsOfClaims(truth, facts, claimsOf(facts)),
+  ...formFlaws(accountOf(facts)),
+];
+
+/** These claims say that no node stores something, whether it reports or not. */
+const DENIALS = ['no-copy', 'not-stored', 'gone', 'succeeded-but-lost'];
+
 /**
  * The page cannot know what a real node stores that is down or no member, nor which of two equal
  * writes has made a version. So the account must be true for one choice of those.
  */
-export function flawsOfAccount(truth, facts, text) {
+export function flawsOfClaims(truth, facts, claims) {
   if (truth.replay) {
     // A visitor's requests overlap, and an account waits only for the latest.
-    const flaws = accountFlaws(new Replay(truth.replay(facts)), text);
+    const flaws = claimFlaws(new Replay(truth.replay(facts)), claims);
     return flaws.filter((flaw) => !flaw.startsWith('too early: later'));
   }
   const { request } = facts;
+  const isDenied = claims.some(({ is }) => DENIALS.includes(is));
   const uncertain = Object.entries(truth.nodes).flatMap(([name, { state, membership, copies }]) =>
-    copies[0] && (state === 'down' || membership !== 'member') && !/[Nn]o node stores/.test(text)
-      ? name
-      : [],
+    copies[0] && (state === 'down' || membership !== 'member') && !isDenied ? name : [],
   );
   const isAlike = ({ value }) => start(value ?? undefined) === start(request?.value);
   const alike = Object.values(truth.nodes).flatMap(({ copies }) =>
@@ -102,7 +110,7 @@ export function flawsOfAccount(truth, facts, text) {
   const isUnique = truth.requests.filter((op) => op.kind !== 'get' && isAlike(op)).length === 1;
   const verdicts = subsetsOf(uncertain).flatMap((hidden) =>
     (isUnique ? [candidates] : subsetsOf(candidates)).map((made) =>
-      accountFlaws(witnessOf(truth, request, hidden, made), text),
+      claimFlaws(witnessOf(truth, request, hidden, made), claims),
     ),
   );
   return verdicts.sort((one, other) => one.length - other.length)[0];

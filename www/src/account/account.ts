@@ -8,26 +8,34 @@ import type { KeyView, Version } from '../engine/types';
 import { plainText } from '../state/node-marks';
 import type { Gap } from '../state/outlook/outlook';
 import { includes } from '../state/versions';
-import { versionText } from './copies';
+import type { Claim } from './claims';
 import type { Facts } from './facts';
-import { failuresText, lostDisksText, lostHintsText, lostKeysText } from './harm';
+import { lostDisks, lostHints, lostKeys, noQuorum } from './harm';
 import { keyAccount } from './key';
 import { nodeAccount } from './node';
+import { type Mention, termsOf } from './phrases';
 import { readAccount } from './read';
-import { recoveryTexts, spentHintsText } from './recovery';
+import { recoveriesOf, spentHints } from './recovery';
 import { repairToCome, transferToCome } from './repair';
 import { ringAccount } from './ring';
-import { plannedText, roleText, scenarioTexts } from './role';
-import { essential, joined, type KeySentences, type Sentences } from './sentences';
+import { plannedHits, roleOf, scenarioClaims } from './role';
+import {
+  type Draft,
+  essential,
+  joined,
+  type KeySentences,
+  type Sentences,
+  toldIn,
+} from './sentences';
 import { writeAccount } from './write';
 
 /** Returns no sentence if the facts name neither a key nor a node. */
-export function sentencesOf(facts: Facts): Sentences {
+export function draftOf(facts: Facts): Draft {
   const { harm = [], ...topic } = topicOf(facts);
-  const losses = [lostKeysText(facts), ...harm].filter(Boolean);
-  if (losses.length > 0) losses.push(lostDisksText(facts));
-  const worst = [...losses, failuresText(facts), lostHintsText(facts), ...scenarioTexts(facts)];
-  return { ...topic, harm: [plannedText(facts), ...worst].filter(Boolean) };
+  const losses = [lostKeys(facts), ...harm];
+  if (losses.some(Boolean)) losses.push(lostDisks(facts));
+  const worst = [...losses, noQuorum(facts), lostHints(facts), ...scenarioClaims(facts)];
+  return { ...topic, harm: [plannedHits(facts), ...worst], terms: termsOf(facts) };
 }
 
 function topicOf(facts: Facts): Sentences {
@@ -35,38 +43,38 @@ function topicOf(facts: Facts): Sentences {
   if (outlook?.ring) return ringAccount(facts, outlook, outlook.ring);
   if (!view) return node ? nodeAccount(facts, node) : { required: [] };
   const told = copiesAccount(facts, view);
-  const { harm, required, optional = [], subject = view.alive, others = '' } = told;
-  const role = request && !told.isNodeSpared ? roleText(facts, view, request) : '';
+  const { harm, required, optional = [], subject = view.alive, others } = told;
+  const role = request && !told.isNodeSpared ? roleOf(facts, view, request) : undefined;
   if (!outlook) {
     return {
       harm,
       required,
-      optional: [...optional, essential(others), facts.unreported ? role : ''],
+      optional: [...optional, essential(others), facts.unreported ? role : undefined],
     };
   }
   const isSubject = ({ version }: Gap): boolean => includes(subject, version);
   const isWrite = request && request.kind !== 'get';
   const isOneTopic = !others && (isWrite || subject.length === 1) && outlook.gaps.every(isSubject);
   // Siblings can have the same value.
-  const nameOf = (version: Version): string =>
+  const mention = (version: Version): Mention =>
     others &&
     view.alive.length === 2 &&
     !includes(subject, version) &&
     includes(view.alive, version)
       ? 'that version'
-      : versionText(facts, version);
+      : version;
   const details = optional.filter(Boolean);
   const later = isOneTopic ? details.splice(1) : [];
   return {
     harm,
     required,
     optional: [
-      ...recoveryTexts(facts, outlook).map(essential),
+      ...recoveriesOf(facts, outlook).map(essential),
       ...details,
       essential(others),
-      essential(repairToCome(facts, outlook, isOneTopic ? undefined : nameOf)),
+      ...repairToCome(facts, outlook, isOneTopic ? undefined : mention).map(essential),
       essential(transferToCome(facts, view, outlook)),
-      spentHintsText(outlook),
+      spentHints(outlook),
       role,
       ...later,
     ],
@@ -80,6 +88,9 @@ function copiesAccount(facts: Facts, view: KeyView): KeySentences {
   return account(facts, view, request);
 }
 
-export const markedAccountOf = (facts: Facts): string => joined(sentencesOf(facts));
+/** Returns the claims that are told, after the word limit has been applied. */
+export const claimsOf = (facts: Facts): Claim[] => toldIn(draftOf(facts));
+
+export const markedAccountOf = (facts: Facts): string => joined(draftOf(facts));
 
 export const accountOf = (facts: Facts): string => plainText(markedAccountOf(facts));

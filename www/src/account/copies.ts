@@ -1,8 +1,6 @@
 /** Tells the copies of one write from those of other writes of the same key. */
 
 import type { KeyView, OpView, Version } from '../engine/types';
-import { isShopCart } from '../state/shop/scenario';
-import { cartText, shortened, valueText } from '../state/text';
 import { descendsFrom, hasMade, includes } from '../state/versions';
 import type { Facts } from './facts';
 
@@ -17,20 +15,19 @@ export interface Copies {
   hints: Hint[];
 }
 
-export const holdersOf = ({ nodes, hints }: Copies): string[] => [
-  ...new Set([...nodes, ...hints.map(({ holder }) => holder)]),
-];
+export const unique = <T>(items: readonly T[]): T[] => [...new Set(items)];
 
-const VALUE_CHARS_MAX = 24;
+export const holdersOf = ({ nodes, hints }: Copies): string[] =>
+  unique([...nodes, ...hints.map(({ holder }) => holder)]);
 
-export function quoted({ view, snap }: Facts, value: Version['value']): string {
-  const isCart = isShopCart(view?.key ?? '') && snap.actions.some(({ shop }) => shop);
-  const text = valueText(value);
-  return `“${shortened(isCart ? cartText(text) : text, VALUE_CHARS_MAX)}”`;
-}
-
-export const versionText = (facts: Facts, { deleted, value }: Version): string =>
-  deleted ? 'the tombstone' : `the version ${quoted(facts, value)}`;
+/** Returns the nodes that keep some hints, the replicas that those are for, and their number. */
+export const tallyOf = (
+  hints: readonly Hint[],
+): { holders: string[]; owners: string[]; count: number } => ({
+  holders: unique(hints.map(({ holder }) => holder)),
+  owners: unique(hints.map(({ owner }) => owner)),
+  count: hints.length,
+});
 
 /** Returns where any of these versions is stored. */
 export function copiesOf(facts: Facts, view: KeyView, versions: readonly Version[]): Copies {

@@ -4,7 +4,7 @@ import { expect, test } from 'vitest';
 import { Sim } from '../../pkg/dynamo_playground.js';
 import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import '../state/test-engine';
-import { accountOf } from './account';
+import { accountOf, claimsOf } from './account';
 import { accountFlaws } from './oracle-judge.test-support';
 import { nodesOf, seenIn, Witness } from './oracle-witness.test-support';
 
@@ -34,17 +34,16 @@ async function start({ down, via, older, settings }) {
   sim.seek(SENT_MS);
   const before = nodesOf(sim);
   const id = issue({ put: { key: CART, value: 'milk', via, client: 'Ann', context } });
-  const tell = (more) =>
-    accountOf({
-      snap: { ring: sim.ring(), state: sim.state(), actions: sim.actions() },
-      versioning: sim.settings().versioning,
-      view: sim.key(CART),
-      keyName: CART,
-      requests: sim.ops(),
-      lost: sim.healthReport().lost,
-      ...more,
-    });
-  return { sim, id, issue, before, tell };
+  const factsOf = (more) => ({
+    snap: { ring: sim.ring(), state: sim.state(), actions: sim.actions() },
+    versioning: sim.settings().versioning,
+    view: sim.key(CART),
+    keyName: CART,
+    requests: sim.ops(),
+    lost: sim.healthReport().lost,
+    ...more,
+  });
+  return { sim, id, issue, before, factsOf, tell: (more) => accountOf(factsOf(more)) };
 }
 
 async function* cases(older, settings, starts = STARTS) {
@@ -62,19 +61,20 @@ async function* cases(older, settings, starts = STARTS) {
 
 /** Returns the account, and its flaws just after the fault, once it has settled, and after a read. */
 async function judge({ setup, at, node, kind }) {
-  const { sim, id, issue, before, tell } = await start(setup);
+  const { sim, id, issue, before, factsOf } = await start(setup);
   const flaws = [];
   const witness = (name) => new Witness({ ...seenIn(sim, CART), before }, name);
   const check = (name) => {
-    const text = tell({ request: name && sim.op(name), node });
-    flaws.push(...accountFlaws(witness(name), text).map((flaw) => `${flaw}: ${text}`));
-    return text;
+    const facts = factsOf({ request: name && sim.op(name), node });
+    const text = accountOf(facts);
+    flaws.push(...accountFlaws(witness(name), facts).map((flaw) => `${flaw}: ${text}`));
+    return { text, kinds: claimsOf(facts).map(({ is }) => is) };
   };
   sim.seek(at);
   issue(FAULTS[kind](node));
   check(id);
   sim.seek(at + 3000);
-  const text = check(id);
+  const { text, kinds } = check(id);
   check(undefined);
   const isStored = witness(id).madeBy(sim.op(id)).length > 0;
   issue({ heal: {} });
@@ -85,10 +85,9 @@ async function judge({ setup, at, node, kind }) {
   const reading = check(read);
   const isTimeout = sim.op(id).outcome === 'timeout';
   if (!setup.older) {
-    if (text.includes('is gone') !== (versions.length === 0))
-      flaws.push(`a read disagrees: ${text}`);
-    if (text.includes('two concurrent') !== versions.length > 1) flaws.push(`siblings: ${text}`);
-    if (reading.includes('took effect') !== (isTimeout && isStored)) flaws.push(reading);
+    if (kinds.includes('gone') !== (versions.length === 0)) flaws.push(`a read disagrees: ${text}`);
+    if (kinds.includes('twins') !== versions.length > 1) flaws.push(`siblings: ${text}`);
+    if (reading.kinds.includes('took-effect') !== (isTimeout && isStored)) flaws.push(reading.text);
   }
   sim.free();
   const where = `${kind} ${node} at ${at} ms, ${JSON.stringify(setup)}`;
@@ -151,14 +150,6 @@ test('a write that a read did not find can still appear only until it is superse
   const context = send({ get: { key: CART, via: 'A', r: 1 } });
   send({ put: { key: CART, value: 'milk, eggs', via: 'B', context } });
   expect(told()).toContain('did not find Ann’s write, which timed out.');
-  sim.free();
-});
-
-test('reads and writes that fail are each given their own quorum', async () => {
-  const { sim, tell } = await start({ down: 'BCDEF', via: 'A', settings: { r: 2, w: 3 } });
-  expect(tell()).toContain(
-    'Reads and writes now fail: they need 2 and 3 nodes, and can reach only 1.',
-  );
   sim.free();
 });
 

@@ -2,43 +2,35 @@
 
 import { ROUNDING_MS } from '../engine/actions';
 import type { KeyView, LostWrite, OpView } from '../engine/types';
-import { markNode } from '../state/node-marks';
 import { hasMade, makerOf, wasDeleted } from '../state/versions';
-import { type Copies, copiesOf, holdersOf, quoted, versionText } from './copies';
-import { type Facts, keyText } from './facts';
+import type { Claim } from './claims';
+import { type Copies, copiesOf, holdersOf } from './copies';
+import type { Facts } from './facts';
 import { hasHarmed } from './harm';
-import { consequences, holdersText } from './placement';
-import { absenceOf, isReachable, replicasOf } from './reach';
-import type { KeySentences } from './sentences';
+import { consequences, stored } from './placement';
+import { absentOf, isReachable, replicasOf } from './reach';
+import type { KeySentences, Sentence } from './sentences';
 
 /** Says who stores the versions that no other supersedes. */
-export function newestText(facts: Facts, view: KeyView): string {
-  const key = keyText(facts);
+export function newestOf(facts: Facts, view: KeyView): Claim {
   const copies = copiesOf(facts, view, view.alive);
-  if (holdersOf(copies).length === 0) {
-    return facts.unreported ? `No node has reported a copy of ${key}.` : `No node stores ${key}.`;
-  }
+  if (holdersOf(copies).length === 0)
+    return facts.unreported ? { is: 'unreported', isOfKey: true, silent: [] } : { is: 'no-copy' };
   const [version, sibling] = view.alive;
-  if (sibling) return siblingsText(facts, view, copies);
-  if (version?.deleted) return `${holdersText(facts, copies, `the tombstone of ${key}`)}.`;
-  const older = `the older version ${quoted(facts, version?.value)}`;
+  if (sibling) {
+    const { length } = view.alive.filter((one) => copiesOf(facts, view, [one]).nodes.length > 0);
+    const hasHintedSibling = length > 0 && length < view.alive.length;
+    return {
+      ...stored(facts, copies, length === 1 ? 'one sibling' : 'siblings'),
+      hasHintedSibling,
+    };
+  }
+  if (version?.deleted) return stored(facts, copies, 'tombstone');
   // The lost write may have been concurrent with the last one.
   const last = lastAcknowledged(facts);
   const isLast = version && last && hasMade(last, version);
   const isOlder = (lossOf(facts) && !isLast) || wasDeleted(facts.requests, view.key, version);
-  return `${holdersText(facts, copies, isOlder ? older : `the newest version of ${key}`)}.`;
-}
-
-function siblingsText(facts: Facts, view: KeyView, copies: Copies): string {
-  const key = keyText(facts);
-  const { length } = view.alive.filter((one) => copiesOf(facts, view, [one]).nodes.length > 0);
-  const holders = holdersText(
-    facts,
-    copies,
-    `${length === 1 ? 'one version' : 'concurrent versions'} of ${key}`,
-  );
-  const isOnlyHinted = length > 0 && length < view.alive.length;
-  return `${holders}.${isOnlyHinted ? ' A concurrent version exists only as a hint.' : ''}`;
+  return { ...stored(facts, copies, isOlder ? 'older' : 'newest'), value: version?.value };
 }
 
 const lastAcknowledged = ({ requests, view }: Facts): OpView | undefined =>
@@ -72,25 +64,23 @@ function lossOf(facts: Facts): LostWrite | undefined {
 }
 
 /** Says that the key's last acknowledged write is lost, or that a deleted value is back. */
-export function anomalyText(facts: Facts, view: KeyView): string {
+export function anomalyOf(facts: Facts, view: KeyView): Sentence {
   const revived = view.alive.find((one) => wasDeleted(facts.requests, view.key, one));
-  if (revived)
-    return `The value ${quoted(facts, revived.value)} was deleted, but it is back, because no tombstone is left.`;
+  if (revived) return { is: 'revived', value: revived.value };
   const loss = lossOf(facts);
-  if (!loss) return '';
-  const what = loss.value === null ? 'delete' : `write of ${quoted(facts, loss.value)}`;
+  if (!loss) return undefined;
   const isEarlier = loss.at_ms < (facts.began_ms ?? 0) - ROUNDING_MS;
-  return `The acknowledged ${what} ${isEarlier ? 'was lost before this what-if' : 'is lost'}.`;
+  return { is: 'last-write-lost', value: loss.value, isEarlier };
 }
 
 /** Describes a key of which no node has a copy, although none was lost. */
-function emptyTexts(facts: Facts, view: KeyView): string[] {
+function emptyKey(facts: Facts, view: KeyView): Sentence[] {
   const { node, unreported } = facts;
-  if (unreported || lastAcknowledged(facts)?.kind !== 'delete') return [newestText(facts, view)];
-  const absence = node && absenceOf(facts, node);
+  if (unreported || lastAcknowledged(facts)?.kind !== 'delete') return [newestOf(facts, view)];
+  const isAbsent = node && !isReachable(facts, node);
   return [
-    `No node stores ${keyText(facts)}: it was deleted, and its tombstones have been collected.`,
-    absence ? `${markNode(node)} is ${absence}, but has no old copy to bring back.` : '',
+    { is: 'no-copy', isCollected: true },
+    isAbsent ? { is: 'no-old-copy', absent: absentOf(facts, [node]) } : undefined,
   ];
 }
 
@@ -106,17 +96,17 @@ export function keyAccount(facts: Facts, view: KeyView): KeySentences {
     ...(write?.answers.map((answer) => answer.node) ?? []),
   ];
   const isBystander = node && !involved.includes(node) && !hasHarmed(facts);
-  const opening = isBystander ? [`${markNode(node)} is not a replica of ${keyText(facts)}.`] : [];
-  const anomaly = anomalyText(facts, view);
+  const opening: Sentence = isBystander ? { is: 'not-replica', node } : undefined;
+  const anomaly = anomalyOf(facts, view);
   if (holdersOf(copies).length === 0 && !anomaly)
-    return { required: [...opening, ...emptyTexts(facts, view)] };
-  const required = [...(anomaly ? [] : opening), newestText(facts, view)];
+    return { required: [opening, ...emptyKey(facts, view)] };
+  const required = [anomaly ? undefined : opening, newestOf(facts, view)];
   // Of several siblings, the one with the fewest reachable copies is at risk.
   const [rarest] = view.alive
     .map((one) => ({ one, own: copiesOf(facts, view, [one]) }))
     .sort((a, b) => reachableIn(facts, a.own) - reachableIn(facts, b.own));
   const isAlike = JSON.stringify(rarest?.own) === JSON.stringify(copies) && view.alive.length > 1;
-  const name = rarest && (sibling || lossOf(facts)) ? versionText(facts, rarest.one) : 'it';
+  const name = rarest && (sibling || lossOf(facts)) ? rarest.one : 'it';
   const it = isAlike ? 'them' : name;
   const optional = rarest ? consequences(facts, view, rarest.own, write, it) : [];
   return { harm: [anomaly], required, optional };

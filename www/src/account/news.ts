@@ -1,15 +1,14 @@
 /** Says who knows of a join or a removal, and how the others have noticed a fault. */
 
-import { counted, plural } from '../../shared/prose.ts';
 import { hasFaultAt } from '../engine/actions';
 import { hasLeft } from '../engine/members';
-import type { Learning } from '../engine/types';
-import { markNode, nodeList } from '../state/node-marks';
 import type { Belief, MembershipChange } from '../state/outlook/outlook';
-import { duration } from '../state/text';
+import type { Claim } from './claims';
+import { unique } from './copies';
 import type { Facts } from './facts';
-import { absenceText } from './placement';
-import { areSeparated, hasLostDiskSince, isReachable } from './reach';
+import { absentOf, areSeparated, hasLostDiskSince, isReachable } from './reach';
+import type { Forms } from './sentences';
+import type { Reason } from './words-ring';
 
 const nameOf = ({ snap }: Facts, index: number): string => snap.ring.nodes[index]?.name ?? '';
 
@@ -19,86 +18,64 @@ const audienceOf = ({ snap }: Facts, node: string): string[] =>
     state === 'up' && name !== node ? name : [],
   );
 
-/** For example "Every running node knows", or "2 of 23 running nodes know". */
-function shareText(count: number, all: number): string {
-  if (count === 0 || count === all) return `${count === 0 ? 'No' : 'Every'} running node knows`;
-  return `${count} of ${all} running nodes ${plural(count, 'knows', 'know')}`;
-}
-
 export const uninformedOf = (facts: Facts, { node, informed }: MembershipChange): string[] =>
   audienceOf(facts, node).filter((name) => !informed.includes(name));
 
 /** Returns who knows, and then how the news has spread or what it waits for. */
-export function newsTexts(facts: Facts, change: MembershipChange): [string, string] {
+export function newsOf(facts: Facts, change: MembershipChange): [Claim, Claim] {
   const { kind, node, at_ms, learnings } = change;
-  const audience = audienceOf(facts, node);
+  const all = audienceOf(facts, node).length;
   const uninformed = uninformedOf(facts, change);
-  const share = shareText(audience.length - uninformed.length, audience.length);
-  const known = `${share} that ${markNode(node)} has ${kind === 'join' ? 'joined' : 'left'}.`;
-  if (uninformed.length > 0) return [known, obstacleText(facts, change, uninformed)];
+  const known: Claim = { is: 'news', kind, node, count: all - uninformed.length, all };
+  if (uninformed.length > 0) return [known, obstacleOf(facts, change, uninformed)];
   const ofOthers = learnings.filter((one) => nameOf(facts, one.node) !== node);
-  const took = duration(Math.max(at_ms, ...ofOthers.map((one) => one.at_ms)) - at_ms);
+  const took_ms = Math.max(at_ms, ...ofOthers.map((one) => one.at_ms)) - at_ms;
   const origin = learnings.find(({ by }) => by === 'command')?.node ?? -1;
-  const told = new Set(learnings.flatMap((one) => (one.from === origin ? one.node : []))).size;
-  const isRelayed = told > 0 && !isReachable(facts, nameOf(facts, origin));
-  const last = `last heard it ${took} after the ${kind === 'join' ? 'join' : 'removal'}.`;
-  const relay = `${markNode(nameOf(facts, origin))} had told ${counted(told, 'node')}, and gossip did the rest`;
-  return [known, isRelayed ? `${relay}: the ${last}` : `The ${last}`];
+  const count = new Set(learnings.flatMap((one) => (one.from === origin ? one.node : []))).size;
+  const relay = { node: nameOf(facts, origin), count };
+  const isRelayed = count > 0 && !isReachable(facts, relay.node);
+  return [known, { is: 'last-heard', kind, took_ms, ...(isRelayed && { relay }) }];
 }
 
-function obstacleText(facts: Facts, change: MembershipChange, uninformed: string[]): string {
+function obstacleOf(facts: Facts, change: MembershipChange, uninformed: string[]): Claim {
   const knowing = change.informed;
   const isCutOff = (name: string): boolean =>
     knowing.every((one) => areSeparated(facts, one, name));
-  if (knowing.length > 0) {
-    return uninformed.every(isCutOff)
-      ? 'The news waits until the partition heals.'
-      : 'Gossip has not reached the rest yet.';
-  }
-  if (change.learnings.length === 0) return 'No member has received the command yet.';
+  if (knowing.length > 0)
+    return { is: uninformed.every(isCutOff) ? 'news-cut-off' : 'news-spreading' };
+  if (change.learnings.length === 0) return { is: 'news-unsent' };
   const keepers = change.learnings.flatMap(({ node, at_ms }) => {
     const name = nameOf(facts, node);
     return isReachable(facts, name) || hasLostDiskSince(facts, name, at_ms) ? [] : name;
   });
-  if (keepers.length === 0) return 'The news was lost before gossip could spread it.';
-  const absent = [...new Set(keepers)];
-  if (absent.join() === facts.node) return `The news waits for ${nodeList(absent)}.`;
-  return `${absenceText(facts, absent)}, and the news waits for ${plural(absent.length, 'it', 'them')}.`;
+  if (keepers.length === 0) return { is: 'news-lost' };
+  const absent = absentOf(facts, unique(keepers));
+  return { is: 'blocked', work: 'news', absent, isTold: absent.nodes.join() === facts.node };
 }
 
-const REASONS: Partial<Record<Learning['by'], string>> = {
-  old_heartbeat: 'no new heartbeat arrived',
-  timeout: 'requests to it timed out',
-};
+const REASONS: Reason[] = ['old_heartbeat', 'timeout'];
 
 /** Says how the others have noticed a node's fault, or its end, since a time. A brief sentence has no figure. */
-export function noticedText(
+export function noticeOf(
   facts: Facts,
   node: string,
   noticed: readonly Belief[],
   from_ms: number,
   isBrief: boolean,
-): string[] {
+): Forms {
   const audience = audienceOf(facts, node);
   const own = noticed.filter((one) => audience.includes(nameOf(facts, one.node)));
   const hasFault = hasFaultAt(facts.snap.actions, node, Number(facts.snap.state.now_ms));
-  if (own.length === 0)
+  const count = own.length;
+  if (count === 0)
     return hasFault && !hasLeft(facts.snap.ring, node)
-      ? [`No node suspects ${markNode(node)} yet.`]
-      : [];
-  if (isBrief) return own[0]?.kind === 'recovery' ? [] : [`Other nodes suspect ${markNode(node)}.`];
-  const last_ms = Math.max(...own.map(({ at_ms }) => at_ms));
-  const after = last_ms > from_ms ? `After ${duration(last_ms - from_ms)}` : 'By now';
-  if (own[0]?.kind === 'recovery')
-    return [
-      `${after}, ${counted(own.length, 'node has', 'nodes have')} stopped suspecting ${markNode(node)}.`,
-    ];
-  const who =
-    own.length === audience.length && own.length > 2
-      ? `all ${own.length}`
-      : `${own.length} of ${audience.length}`;
-  const suspect = `${who} ${plural(audience.length, 'node', 'nodes')} ${plural(own.length, 'suspects', 'suspect')} ${markNode(node)}`;
-  const reasons = [...new Set(own.flatMap(({ by }) => (by && REASONS[by]) || []))].sort();
-  const why = reasons.length > 0 ? `, because ${reasons.join(', or ')}` : '';
-  return [`${after}, ${suspect}${why}.`, `${after}, ${suspect}.`];
+      ? { is: 'noticed', node, isSuspected: false }
+      : undefined;
+  const isRecovery = own[0]?.kind === 'recovery';
+  if (isBrief) return isRecovery ? undefined : { is: 'noticed', node, isSuspected: true };
+  const after_ms = Math.max(from_ms, ...own.map(({ at_ms }) => at_ms)) - from_ms;
+  if (isRecovery) return { is: 'trusted', node, count, after_ms };
+  const reasons = REASONS.filter((reason) => own.some(({ by }) => by === reason));
+  const claim: Claim = { is: 'suspected', node, count, all: audience.length, after_ms, reasons };
+  return [claim, { ...claim, reasons: [] }];
 }

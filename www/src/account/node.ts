@@ -1,36 +1,37 @@
 /** The account of a node, for a picture that shows no key. */
 
-import { counted, plural } from '../../shared/prose.ts';
 import { emptiedNodes } from '../engine/actions';
 import type { Version } from '../engine/types';
-import { markNode } from '../state/node-marks';
 import { descendsFrom } from '../state/versions';
+import type { Claim } from './claims';
 import type { Facts } from './facts';
 import { absenceOf, isReachable } from './reach';
 import type { Sentences } from './sentences';
-import { refillText } from './transfer';
+import { dueTo } from './transfer';
 
-export function nodeAccount(facts: Facts, name: string): Sentences {
-  const { state, actions } = facts.snap;
-  const absence = absenceOf(facts, name);
-  const status = `${markNode(name)} is ${absence ?? 'running'}`;
-  const node = state.nodes[name];
+export const isErased = (facts: Facts, node: string): boolean =>
+  absenceOf(facts, node) === 'down' && emptiedNodes(facts.snap.actions).includes(node);
+
+export function nodeAccount(facts: Facts, node: string): Sentences {
+  const { state } = facts.snap;
+  const absence = absenceOf(facts, node);
+  const status: Claim = { is: 'status', node, absence };
+  const store = state.nodes[node];
   // The page knows only what real nodes store of the selected key.
-  if (!node || facts.unreported) return { required: [`${status}.`] };
-  if (absence === 'down' && emptiedNodes(actions).includes(name)) {
-    const refill = facts.outlook?.settings.anti_entropy
-      ? 'Then anti-entropy can'
-      : 'Only repairs and new writes can';
-    const next = `It will restart empty. ${refill} refill ${refillText(facts, name)}.`;
-    return { required: [`${status}, and has lost its disk.`, next] };
+  if (!store || facts.unreported) return { required: [status] };
+  if (isErased(facts, node)) {
+    const { left, all } = dueTo(facts, node);
+    const hasAntiEntropy = Boolean(facts.outlook?.settings.anti_entropy);
+    const refill: Claim = { is: 'restarts-empty', node, count: left.length, all, hasAntiEntropy };
+    return { required: [{ is: 'disk-lost', node }, refill] };
   }
-  if (!node.keys) return { required: [`${status}.`] };
-  const keys = Object.entries(node.keys);
-  const hints = node.hints.length > 0 ? ` and ${counted(node.hints.length, 'hint')}` : '';
-  const stores = `${status}, and stores ${keys.length ? counted(keys.length, 'key') : 'no key'}${hints}.`;
+  if (!store.keys) return { required: [status] };
+  const keys = Object.entries(store.keys);
+  const hints = store.hints.length;
+  const stores: Claim = { is: 'inventory', node, absence, keys: keys.length, hints };
   if (!absence) return { required: [stores] };
   if (keys.length === 0)
-    return { required: [stores, hints ? 'Hints wait with their holder.' : 'No data is affected.'] };
+    return { required: [stores, { is: hints ? 'hints-wait' : 'unaffected', node }] };
   const others = Object.entries(state.nodes).filter(([other]) => isReachable(facts, other));
   const isElsewhere = (key: string, version: Version): boolean =>
     others.some(([, other]) =>
@@ -39,10 +40,5 @@ export function nodeAccount(facts: Facts, name: string): Sentences {
       ),
     );
   const unique = keys.filter(([key, versions]) => !versions.every((one) => isElsewhere(key, one)));
-  const { length } = unique;
-  const rest =
-    length === 0
-      ? `${plural(keys.length, 'That key', 'Each of those keys')} is also on a node that can be reached.`
-      : `${counted(length, 'key has', 'keys have')} a version that no reachable replica stores.`;
-  return { required: [stores, rest] };
+  return { required: [stores, { is: 'unshared', node, count: unique.length, all: keys.length }] };
 }

@@ -1,14 +1,16 @@
-/** Judges every sentence of an account against the run, and then what the account has left unsaid. */
+/** Judges every claim of an account against the run, and then what the account has left unsaid. */
 
 import type { Version } from '../engine/types';
-import { plainText } from '../state/node-marks';
-import { type Clause, type Reading, verdictOf } from './oracle-clause.test-support';
-import { COPY_CLAUSES } from './oracle-copies.test-support';
-import { HARM_CLAUSES, untoldHarm } from './oracle-harm.test-support';
-import { hasGained, RECOVERY_CLAUSES } from './oracle-recovery.test-support';
+import { accountOf, claimsOf } from './account';
+import type { Claim } from './claims';
+import type { Facts } from './facts';
+import { COPY_CHECKS } from './oracle-copies.test-support';
+import { HARM_CHECKS, untoldHarm } from './oracle-harm.test-support';
+import type { Check, Checks, Reading } from './oracle-reading.test-support';
+import { hasGained, RECOVERY_CHECKS } from './oracle-recovery.test-support';
 import { Replay } from './oracle-replay.test-support';
-import { REQUEST_CLAUSES } from './oracle-requests.test-support';
-import { RING_CLAUSES } from './oracle-ring.test-support';
+import { isNamed, REQUEST_CHECKS } from './oracle-requests.test-support';
+import { RING_CHECKS } from './oracle-ring.test-support';
 import {
   copiesIn,
   descends,
@@ -17,67 +19,106 @@ import {
   type Witness,
 } from './oracle-witness.test-support';
 
-const OF_ONE_MOMENT = [...HARM_CLAUSES, ...REQUEST_CLAUSES, ...COPY_CLAUSES];
-const ALL = [...RECOVERY_CLAUSES, ...OF_ONE_MOMENT, ...RING_CLAUSES];
+const OF_ONE_MOMENT = {
+  ...HARM_CHECKS,
+  ...REQUEST_CHECKS,
+  ...COPY_CHECKS,
+  status: RING_CHECKS.status,
+};
+const CHECKS: Checks<Record<Claim['is'], unknown>, Replay> = {
+  ...OF_ONE_MOMENT,
+  ...RECOVERY_CHECKS,
+  ...RING_CHECKS,
+};
 /** Only several faults together take more than about 45. */
 const WORDS_MAX = 75;
 
-/**
- * Returns what is wrong with an account. A sentence that no clause knows is wrong. Only a replay can
- * tell whether the account came too early, and what it says of recoveries and of the whole ring.
- */
-export function accountFlaws(run: Witness, marked: string): string[] {
-  const { request } = run;
-  const text = plainText(marked);
-  const it = request && request.kind !== 'get' ? run.madeBy(request) : run.newest;
-  const reading: Reading = { run, text, it, absent: [], recovered: [], awaited: [] };
-  const clauses = (run instanceof Replay ? ALL : OF_ONE_MOMENT) as Clause[];
-  const sentences = text.split(/(?<=\.) (?=[A-Z\d])/);
-  const flaws = sentences.flatMap((sentence) => {
-    const verdict = verdictOf(clauses, reading, sentence.replace(/\.$/, ''));
-    return verdict ? [] : `${verdict === false ? 'false' : 'unknown'}: ${sentence}`;
+export const accountFlaws = (run: Witness, facts: Facts): string[] => [
+  ...claimFlaws(run, claimsOf(facts)),
+  ...formFlaws(accountOf(facts)),
+];
+
+const flagged = (flaws: Record<string, unknown>): string[] =>
+  Object.keys(flaws).filter((flaw) => flaws[flaw]);
+
+export const formFlaws = (text: string): string[] =>
+  flagged({
+    'too long': text.split(' ').length > WORDS_MAX,
+    malformed: /^[^A-Z\d]|\s\s|[^.]$/.test(text),
   });
-  if (text.split(' ').length > WORDS_MAX) flaws.push('too long');
-  if (/^[^A-Z\d]|\s\s|[^.]$/.test(text)) flaws.push('malformed');
-  flaws.push(...untoldHarm(run, sentences), ...untoldFate(reading, it));
+
+/**
+ * Returns what is wrong with an account's claims. Only a replay can tell whether they came too
+ * early, and whether those about recoveries and the whole ring are true.
+ */
+export function claimFlaws(run: Witness, claims: readonly Claim[]): string[] {
+  const { request } = run;
+  const it = request && request.kind !== 'get' ? run.madeBy(request) : run.newest;
+  const reading: Reading = { run, it };
+  const flaws = [
+    ...claims.flatMap((claim) => (isTrue(claim, reading) ? [] : `false: ${claim.is}`)),
+    ...flagged({ ...untoldHarm(run, claims), ...untoldFate(run, claims, it) }),
+  ];
   if (!(run instanceof Replay)) return flaws;
   if (request?.outcome === 'pending') flaws.push('too early: the client still waits');
-  return [
-    ...flaws,
-    ...unnamedRecoveries({ ...reading, run }),
-    ...unnamedRepairs({ ...reading, run }),
-    ...unannouncedChanges(run, reading.awaited),
-  ];
+  const awaited = has(claims, 'news-spreading', 'unfinished')
+    ? run.names
+    : claims.flatMap((claim) => (claim.is === 'not-reached' ? claim.nodes : []));
+  flaws.push(...unnamedRecoveries(run, claims), ...unnamedRepairs(run, claims));
+  return [...flaws, ...unannouncedChanges(run, awaited)];
 }
 
-/** Returns what an account omits of its request, and of the versions that it is about. */
-function untoldFate(
-  { run, text, isHeard, isPlaced, absent }: Reading,
-  versions: Version[],
-): string[] {
-  const { kind, outcome } = run.request ?? {};
-  const copies = kind === 'get' ? [] : run.copiesOf(versions);
-  const reachable = copies.filter(({ node }) => run.isReachable(node));
-  const isCurrent =
-    kind && copies.length > 0 && outcome !== 'pending' && !text.includes('superseded');
-  const hasOnlyHints = reachable.length > 0 && reachable.every(({ owner }) => owner);
-  const omissions = {
-    'the outcome': kind && !isHeard,
-    'the holders': copies.length > 0 && !isPlaced,
-    'that no holder can be reached':
-      isCurrent && !reachable[0] && !absent[0] && !text.includes('now fail'),
-    'that only hints can be reached':
-      isCurrent && outcome === 'ok' && hasOnlyHints && !text.includes('No reachable replica'),
-    'the meaning of a timeout':
-      isCurrent && outcome === 'timeout' && reachable[0] && !text.includes('“unknown”'),
-  };
-  return Object.entries(omissions).flatMap(([what, isOmitted]) =>
-    isOmitted ? `omitted: ${what}` : [],
+/** The fields `request`, `absent` and `absence` mean the same in every claim, and are checked here. */
+function isTrue(claim: Claim, reading: Reading): boolean {
+  const { run } = reading;
+  const isKnown = run instanceof Replay || claim.is in OF_ONE_MOMENT;
+  const { nodes = [], how } = ('absent' in claim && claim.absent) || {};
+  return (
+    isKnown &&
+    (CHECKS[claim.is] as Check<Claim>)(claim, reading) &&
+    nodes.every((name) => (how === 'mixed' ? run.isAbsent(name) : run.status(name) === how)) &&
+    (!('request' in claim) || isNamed(run.request, claim.request)) &&
+    (!('absence' in claim) || run.status(claim.node) === (claim.absence ?? 'running'))
   );
 }
 
+const has = (claims: readonly Claim[], ...kinds: Claim['is'][]): boolean =>
+  claims.some(({ is }) => kinds.includes(is));
+
+/** Returns what an account omits of its request, and of the versions that it is about. */
+function untoldFate(
+  run: Witness,
+  claims: readonly Claim[],
+  versions: Version[],
+): Record<string, unknown> {
+  const { kind, outcome } = run.request ?? {};
+  const copies = kind === 'get' ? [] : run.copiesOf(versions);
+  const reachable = copies.filter(({ node }) => run.isReachable(node));
+  const isSuperseded = claims.some(
+    (it) => it.is === 'superseded' || (it.is === 'stored' && it.isSuperseded),
+  );
+  const isCurrent = kind && copies.length > 0 && outcome !== 'pending' && !isSuperseded;
+  const isAbsenceTold = claims.some((it) => it.is === 'no-quorum' || ('absent' in it && it.absent));
+  const hasOnlyHints = reachable.length > 0 && reachable.every(({ owner }) => owner);
+  const isHeard =
+    has(claims, 'succeeded', 'succeeded-but-lost', 'survived', 'returned', 'pending') ||
+    has(claims, 'rejected', 'via-down', 'timed-out', 'interrupted');
+  return {
+    'omitted: the outcome': kind && !isHeard,
+    'omitted: the holders': copies.length > 0 && !has(claims, 'stored', 'fate-unreported'),
+    'omitted: that no holder can be reached': isCurrent && !reachable[0] && !isAbsenceTold,
+    'omitted: that only hints can be reached':
+      isCurrent && outcome === 'ok' && hasOnlyHints && !has(claims, 'only-hinted'),
+    'omitted: the meaning of a timeout':
+      isCurrent && outcome === 'timeout' && reachable[0] && !has(claims, 'uncertain', 'read-since'),
+  };
+}
+
 /** A node that has a version from a mechanism must be named with it. */
-function unnamedRecoveries({ run, recovered }: Reading<Replay>): string[] {
+function unnamedRecoveries(run: Replay, claims: readonly Claim[]): string[] {
+  const recovered = claims.flatMap((it) =>
+    it.is === 'recovered' ? it.to : it.is === 'kept-own-hint' ? it.nodes : [],
+  );
   const { moved_ms } = run.whatIf;
   const writes = run.ops.filter(({ kind, key }) => kind !== 'get' && key === run.key);
   const hasLostAcknowledgement = (name: string, id: string): boolean =>
@@ -115,10 +156,9 @@ function unnamedRecoveries({ run, recovered }: Reading<Replay>): string[] {
 }
 
 /** If a replica lacks a version that another node stores, and no hint can bring it, its repair must be named. */
-function unnamedRepairs({ run, text }: Reading<Replay>): string[] {
+function unnamedRepairs(run: Replay, claims: readonly Claim[]): string[] {
   if (!run.key || run.newest.every(({ deleted }) => deleted)) return [];
-  if (/Anti-entropy (can|has not)|transfer has not|waits? for (read repair|a write)/.test(text))
-    return [];
+  if (has(claims, 'can-repair', 'not-reached', 'awaits-request')) return [];
   const isOpen = (name: string): boolean =>
     run.newest.some((version) => {
       const copies = run.copiesOf([version]);

@@ -1,6 +1,5 @@
 /** Judges a what-if's title against the visitor's moves and the run. */
 
-import { list } from './oracle-clause.test-support';
 import type { Replay } from './oracle-replay.test-support';
 
 export interface Move {
@@ -69,7 +68,7 @@ export function titleFlaws(run: Replay, title: string, moves: readonly Move[]): 
   while (rest) {
     const [whole, names = '', phrase = ''] = PHRASE.exec(rest) ?? [];
     if (!whole) return [`unknown title: ${rest}`];
-    const nodes = names ? list(names) : [''];
+    const nodes = names.split(/, | and /);
     if (!nodes.every((node) => isTrue(run, moves, node, phrase)))
       flaws.push(`false title: ${whole}`);
     rest = rest.slice(whole.length);

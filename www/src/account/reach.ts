@@ -19,6 +19,17 @@ export function absenceOf({ snap: { ring, state } }: Facts, name: string): Absen
 
 export const isReachable = (facts: Facts, name: string): boolean => !absenceOf(facts, name);
 
+/** Nodes that cannot be reached, and why. */
+export interface Absent {
+  nodes: string[];
+  how: Absence | 'mixed';
+}
+
+export function absentOf(facts: Facts, nodes: string[]): Absent {
+  const [how, other] = new Set(nodes.map((name) => absenceOf(facts, name)));
+  return { nodes, how: how && !other ? how : 'mixed' };
+}
+
 /** Whether a network partition drops the messages between two nodes, in either direction. */
 export function areSeparated({ snap: { ring } }: Facts, one: string, other: string): boolean {
   const has = (side: number[], name: string): boolean =>

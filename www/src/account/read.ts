@@ -2,21 +2,20 @@
 
 import { ROUNDING_MS } from '../engine/actions';
 import type { KeyView, OpView } from '../engine/types';
-import { nodeList, withVerb } from '../state/node-marks';
 import { hasMade, includes } from '../state/versions';
-import { copiesOf, holdersOf, quoted } from './copies';
+import type { Claim } from './claims';
+import { copiesOf, holdersOf, unique } from './copies';
 import type { Facts } from './facts';
-import { anomalyText, newestText } from './key';
-import { clientOf, failureText, requestText, retryText, subjectOf } from './outcome';
-import { absenceText, holdersText } from './placement';
-import { canBeRead, isReachable, replicasOf } from './reach';
-import type { KeySentences } from './sentences';
+import { anomalyOf, newestOf } from './key';
+import { failureOf, retryOf } from './outcome';
+import { absentAmong, stored } from './placement';
+import { absentOf, canBeRead, isReachable, replicasOf } from './reach';
+import type { KeySentences, Sentence } from './sentences';
 
 export function readAccount(facts: Facts, view: KeyView, read: OpView): KeySentences {
-  const harm = [anomalyText(facts, view)];
+  const harm = [anomalyOf(facts, view)];
   if (read.outcome !== 'ok') {
-    const retry = `Reads are safe to repeat, so ${clientOf(read)} can ${retryText(facts, read)}.`;
-    const required = [failureText(facts, read), newestText(facts, view)];
+    const required = [failureOf(facts, read), newestOf(facts, view)];
     const holders = holdersOf(copiesOf(facts, view, view.alive));
     // A rejection has named the absence of the node that the client contacted.
     const unnamed = holders.filter((name) => read.outcome !== 'refused' || name !== read.via);
@@ -24,10 +23,11 @@ export function readAccount(facts: Facts, view: KeyView, read: OpView): KeySente
     const isFutile =
       facts.unreported && !replicasOf(facts, view).some((name) => isReachable(facts, name));
     const mayRetry = read.outcome !== 'pending' && canBeRead(facts) && !isFutile;
-    const optional = [absentText(facts, unnamed), mayRetry ? retry : ''];
+    const optional = [absentAmong(facts, unnamed), mayRetry ? retryOf(facts, read) : undefined];
     return { harm, required, optional };
   }
-  const heard = `${subjectOf(read)} returned ${resultText(facts, read)}${respondersText(read)}.`;
+  const versions = read.versions.every(({ deleted }) => deleted) ? [] : read.versions;
+  const heard: Claim = { is: 'returned', request: read, versions, responders: respondersOf(read) };
   // A client never receives a tombstone. Its read has missed one only if it returned what that deleted.
   const isCurrent = read.versions.every((one) => includes(view.alive, one));
   const missed = view.alive.filter(
@@ -37,49 +37,26 @@ export function readAccount(facts: Facts, view: KeyView, read: OpView): KeySente
   const holders = holdersOf(copies);
   if (holders.length === 0) {
     const isNewest = !harm[0] && read.versions.length > 0 && !facts.unreported?.length && isCurrent;
-    const state = isNewest ? 'No node has anything newer.' : newestText(facts, view);
-    const revealed = revealedWrite(facts, read);
-    const optional = [absentReplicas(facts, view, read)];
-    return {
-      harm,
-      required: [heard, revealed || state, unfoundWrite(facts, view, read)],
-      optional,
-    };
+    const state: Claim = isNewest ? { is: 'nothing-newer' } : newestOf(facts, view);
+    const required = [heard, revealedWrite(facts, read) ?? state, unfoundWrite(facts, view, read)];
+    return { harm, required, optional: [absentReplicas(facts, view, read)] };
   }
-  const kind = missed.every(({ deleted }) => deleted) ? 'tombstone' : 'version';
-  const what = `a ${kind} that the read lacks`;
+  const what = missed.every(({ deleted }) => deleted) ? 'missed tombstone' : 'missed version';
+  const newer: Claim = {
+    ...stored(facts, copies, what),
+    despite: read.stale ? 'stale' : undefined,
+  };
   return {
     harm,
     subject: missed,
-    required: [
-      heard,
-      `${read.stale ? 'That is stale: ' : ''}${holdersText(facts, copies, what)}.`,
-      unfoundWrite(facts, view, read),
-    ],
-    optional: [absentText(facts, holders)],
+    required: [heard, newer, unfoundWrite(facts, view, read)],
+    optional: [absentAmong(facts, holders)],
   };
-}
-
-function absentText(facts: Facts, holders: readonly string[]): string {
-  const absent = holders.filter((name) => !isReachable(facts, name));
-  return absent.length > 0 ? `${absenceText(facts, absent)}.` : '';
-}
-
-function resultText(facts: Facts, { versions }: OpView): string {
-  const [version, sibling] = versions;
-  if (versions.every(({ deleted }) => deleted)) return 'nothing';
-  if (sibling) return `${versions.length} concurrent versions`;
-  return quoted(facts, version?.value);
 }
 
 function respondersOf({ answers, started_ms, latency_ms = 0 }: OpView): string[] {
   const inTime = answers.filter(({ at_ms }) => at_ms <= started_ms + latency_ms + ROUNDING_MS);
-  return [...new Set(inTime.map(({ node }) => node))];
-}
-
-function respondersText(read: OpView): string {
-  const names = respondersOf(read);
-  return names.length > 0 ? ` after ${nodeList(names)} responded` : '';
+  return unique(inTime.map(({ node }) => node));
 }
 
 const writeBefore = ({ requests }: Facts, read: OpView): OpView | undefined =>
@@ -89,32 +66,27 @@ const writeBefore = ({ requests }: Facts, read: OpView): OpView | undefined =>
   );
 
 /** Tells of a put that timed out, and whose version the read has not returned. */
-function unfoundWrite(facts: Facts, view: KeyView, read: OpView): string {
+function unfoundWrite(facts: Facts, view: KeyView, read: OpView): Sentence {
   const write = writeBefore(facts, read);
-  if (write?.outcome !== 'timeout' || write.kind !== 'put' || !write.made) return '';
-  if (read.versions.some((one) => hasMade(write, one))) return '';
-  const isStored = view.alive.some((one) => hasMade(write, one));
-  return `The read did not find ${requestText(write)}, which timed out${isStored ? ' but can still appear' : ''}.`;
+  if (write?.outcome !== 'timeout' || write.kind !== 'put' || !write.made) return undefined;
+  if (read.versions.some((one) => hasMade(write, one))) return undefined;
+  return { is: 'not-found', write, canAppear: view.alive.some((one) => hasMade(write, one)) };
 }
 
 /** A read is how a client learns that a write took effect in spite of its timeout. */
-function revealedWrite(facts: Facts, read: OpView): string {
+function revealedWrite(facts: Facts, read: OpView): Sentence {
   const write = writeBefore(facts, read);
-  if (write?.outcome !== 'timeout') return '';
-  const isRead = read.versions.some((one) => hasMade(write, one));
-  return isRead ? `So ${requestText(write)} took effect, although it timed out.` : '';
+  const isRead = write?.outcome === 'timeout' && read.versions.some((one) => hasMade(write, one));
+  return isRead ? { is: 'took-effect', write } : undefined;
 }
 
-function absentReplicas(facts: Facts, view: KeyView, read: OpView): string {
-  const absent = replicasOf(facts, view).filter((name) => !isReachable(facts, name));
-  const isSkipped = absent.every((name) => read.answers.every(({ node }) => node !== name));
-  if (absent.length === 0 || read.answers.length === 0) return '';
+function absentReplicas(facts: Facts, view: KeyView, read: OpView): Sentence {
   const replicas = replicasOf(facts, view);
-  const fallbacks = respondersOf(read).filter((name) => !replicas.includes(name));
-  if (fallbacks.length > 0) {
-    const served = withVerb(fallbacks, 'served as a fallback node', 'served as fallback nodes');
-    return `${absenceText(facts, absent)}, and ${served}.`;
-  }
-  const reason = isSkipped ? `, but the read needed only R = ${read.need}` : '';
-  return `${absenceText(facts, absent)}${reason}.`;
+  const away = replicas.filter((name) => !isReachable(facts, name));
+  if (away.length === 0 || read.answers.length === 0) return undefined;
+  const absent = absentOf(facts, away);
+  const nodes = respondersOf(read).filter((name) => !replicas.includes(name));
+  if (nodes.length > 0) return { is: 'fallbacks-read', absent, nodes };
+  const isSkipped = read.answers.every(({ node }) => !away.includes(node));
+  return isSkipped ? { is: 'enough-read', absent, r: read.need } : { is: 'absent', absent };
 }

@@ -2,30 +2,25 @@
 
 import { isCrash, lastsAt, nodeOf, ROUNDING_MS } from '../engine/actions';
 import type { KeyView, OpView } from '../engine/types';
-import { faultOf } from '../state/faults';
-import { markNode, withVerb } from '../state/node-marks';
-import { duration } from '../state/text';
-import { type Facts, keyText } from './facts';
+import { isFault } from '../state/faults';
+import { unique } from './copies';
+import type { Facts } from './facts';
 import { hasHarmed } from './harm';
-import { requestText } from './outcome';
-import { unique } from './placement';
 import { replicasOf } from './reach';
+import type { Sentence } from './sentences';
 
 /** Names the lesson's own faults, so that their harm does not seem to be the visitor's. */
-export function plannedText({ planned = [] }: Facts): string {
-  const hits = planned.flatMap((one) => {
-    const phrase = faultOf(one)?.began;
-    return phrase && nodeOf(one) ? { node: nodeOf(one), phrase } : [];
-  });
-  const clauses = unique(hits.map(({ phrase }) => phrase)).map((phrase) => {
-    const nodes = hits.flatMap((hit) => (hit.phrase === phrase ? hit.node : []));
-    return withVerb(unique(nodes), phrase[0], phrase[1] ?? phrase[0]);
-  });
-  return clauses.length > 0 ? `As the lesson had planned, ${clauses.join(', and ')}.` : '';
+export function plannedHits({ planned = [] }: Facts): Sentence {
+  const ofNodes = planned.filter(nodeOf);
+  const hits = unique(ofNodes.map(({ kind }) => kind).filter(isFault)).map((fault) => ({
+    fault,
+    nodes: unique(ofNodes.filter(({ kind }) => kind === fault).map(nodeOf)),
+  }));
+  return hits.length > 0 ? { is: 'planned', hits } : undefined;
 }
 
 /** Names what the scenario has done meanwhile, so that the visitor's move does not seem to be the cause. */
-export function scenarioTexts(facts: Facts): string[] {
+export function scenarioClaims(facts: Facts): Sentence[] {
   const { node = '', request, outlook, snap } = facts;
   if (!outlook) return [];
   const hasReturned = snap.actions.some(
@@ -39,14 +34,14 @@ export function scenarioTexts(facts: Facts): string[] {
   const isStopped =
     request?.outcome === 'timeout' && snap.actions.some(({ kind }) => kind === 'message');
   return [
-    hasReturned ? `${markNode(node)} has restarted since, as the run had planned.` : '',
-    isStopped ? 'The scenario has also stopped some messages.' : '',
+    hasReturned ? { is: 'restarted', node } : undefined,
+    isStopped ? { is: 'messages-stopped' } : undefined,
   ];
 }
 
-export function roleText(facts: Facts, view: KeyView, request: OpView): string {
+export function roleOf(facts: Facts, view: KeyView, request: OpView): Sentence {
   const { node, snap } = facts;
-  if (!node || hasHarmed(facts)) return '';
+  if (!node || hasHarmed(facts)) return undefined;
   const { via, coordinator, answers, started_ms, latency_ms, outcome } = request;
   const holders = view.holders.map((holder) => snap.ring.nodes[holder.node]?.name);
   const parts = [via, coordinator, ...answers.map((one) => one.node), ...holders];
@@ -57,12 +52,12 @@ export function roleText(facts: Facts, view: KeyView, request: OpView): string {
         one.stands_in_for && order.includes(node) && order.indexOf(one.node) > order.indexOf(node),
     );
     if (successor)
-      return `${markNode(successor.node)} was the fallback node in place of ${markNode(node)}.`;
+      return { is: 'substituted', role: 'fallback node', node: successor.node, replaced: node };
     // The walk leaves out a fallback node that has failed, so the node may have been passed over.
     const mayHaveMattered = !order.includes(node) && answers.some((one) => one.stands_in_for);
-    return mayHaveMattered ? '' : `${markNode(node)} is not a replica of ${keyText(facts)}.`;
+    return mayHaveMattered ? undefined : { is: 'not-replica', node };
   }
-  if (outcome !== 'ok' || latency_ms === undefined) return '';
+  if (outcome !== 'ok' || latency_ms === undefined) return undefined;
   const wasSlow = snap.actions.some(
     ({ kind, nodes, from_ms, to_ms = Infinity }) =>
       kind === 'slow' &&
@@ -70,7 +65,5 @@ export function roleText(facts: Facts, view: KeyView, request: OpView): string {
       from_ms < started_ms + latency_ms &&
       to_ms > started_ms,
   );
-  return wasSlow
-    ? `With ${markNode(node)} slow, ${requestText(request)} took ${duration(latency_ms)}.`
-    : '';
+  return wasSlow ? { is: 'slowed', request, node, took_ms: latency_ms } : undefined;
 }

@@ -1,19 +1,24 @@
 /** Keeps an account short. */
 
 import type { Version } from '../engine/types';
+import { type Claim, wordsOf } from './claims';
+import type { Terms } from './phrases';
 
 export const WORDS_MAX = 45;
 /** Up to so many words about harm come on top. */
 const HARM_WORDS = 15;
 
+/** A claim, or nothing if there is none to make. */
+export type Sentence = Claim | undefined;
+
 /** The forms of one sentence, the longest first. */
-type Forms = string | string[];
+export type Forms = Sentence | Claim[];
 
 export interface Sentences {
   /** The worst that has happened. It comes first. */
-  harm?: string[];
-  required: string[];
-  /** In order of importance. Those that are empty, or do not fit, are left out. */
+  harm?: Sentence[];
+  required: Sentence[];
+  /** In order of importance. Those that do not fit are left out. */
   optional?: (Forms | Essential)[];
 }
 
@@ -27,30 +32,38 @@ export interface KeySentences extends Sentences {
   isNodeSpared?: boolean;
 }
 
+/** An account before the word limit is applied. */
+export interface Draft extends Sentences {
+  terms: Terms;
+}
+
 export interface Essential {
-  forms: string[];
+  forms: Claim[];
 }
 
 /** Its shortest form is always told, and the optional sentences before it leave room for that. */
-export const essential = (forms: Forms): Essential => ({ forms: [forms].flat() });
+export const essential = (forms: Forms): Essential => ({ forms: [forms ?? []].flat() });
 
 const isEssential = (one: Forms | Essential): one is Essential =>
-  typeof one === 'object' && 'forms' in one;
+  one !== undefined && 'forms' in one;
 
-const wordsIn = (text: string): number => text.split(/\s+/).filter(Boolean).length;
-
-export function joined({ harm = [], required, optional = [] }: Sentences): string {
-  let text = [...harm, ...required].filter(Boolean).join(' ');
-  const most = WORDS_MAX + Math.min(wordsIn(harm.join(' ')), HARM_WORDS);
+/** Returns the claims that fit the word limit, in order. */
+export function toldIn({ harm = [], required, optional = [], terms }: Draft): Claim[] {
+  const wordsIn = (some: readonly Sentence[]): number =>
+    some.flatMap((claim) => (claim ? wordsOf(claim, terms).split(/\s+/) : [])).length;
+  const told = [...harm, ...required];
+  const most = WORDS_MAX + Math.min(wordsIn(harm), HARM_WORDS);
   for (const [at, one] of optional.entries()) {
     const forms = isEssential(one) ? one.forms : [one].flat();
-    const reserved = optional
-      .slice(at + 1)
-      .flatMap((later) => (isEssential(later) ? later.forms.slice(-1) : []))
-      .join(' ');
-    const fits = (form: string): boolean => wordsIn(`${text} ${form} ${reserved}`) <= most;
-    const sentence = forms.find(fits) ?? (isEssential(one) ? forms.at(-1) : undefined);
-    if (sentence) text += ` ${sentence}`;
+    const later = optional.slice(at + 1).filter(isEssential);
+    const room = most - wordsIn([...told, ...later.map((it) => it.forms.at(-1))]);
+    const shortest = isEssential(one) ? forms.at(-1) : undefined;
+    told.push(forms.find((form) => wordsIn([form]) <= room) ?? shortest);
   }
-  return text.trimStart();
+  return told.filter((claim) => claim !== undefined);
 }
+
+export const joined = (draft: Draft): string =>
+  toldIn(draft)
+    .map((claim) => wordsOf(claim, draft.terms))
+    .join(' ');

@@ -1,26 +1,18 @@
 /** The account of a put or a delete. */
 
-import { plural } from '../../shared/prose.ts';
 import { lastsAt } from '../engine/actions';
 import type { KeyView, OpView, Version } from '../engine/types';
 import { acknowledgementsOf } from '../state/acknowledgements';
 import { faultOf } from '../state/faults';
-import { markNode, nodeList, withVerb } from '../state/node-marks';
 import { hasMade, includes } from '../state/versions';
-import { type Copies, copiesOf, holdersOf, isSuperseded, madeBy, quoted } from './copies';
-import { type Facts, keyText } from './facts';
-import { newestText } from './key';
+import type { Claim } from './claims';
+import { type Copies, copiesOf, holdersOf, isSuperseded, madeBy, unique } from './copies';
+import type { Facts } from './facts';
+import { newestOf } from './key';
+import { failureOf, faultDuring, retryOf } from './outcome';
+import { consequences, stored } from './placement';
 import {
-  clientOf,
-  failureText,
-  faultDuring,
-  phraseDuring,
-  requestText,
-  retryText,
-  subjectOf,
-} from './outcome';
-import { absenceText, consequences, holdersText, unique, untilReturn } from './placement';
-import {
+  absentOf,
   areSeparated,
   canBeRead,
   hasLostDiskSince,
@@ -28,51 +20,41 @@ import {
   largestQuorum,
   replicasOf,
 } from './reach';
-import { essential, type KeySentences } from './sentences';
+import { essential, type Forms, type KeySentences, type Sentence } from './sentences';
 
 export function writeAccount(facts: Facts, view: KeyView, write: OpView): KeySentences {
   if (write.outcome === 'refused') {
     const mayRetry = largestQuorum(facts) >= facts.snap.ring.w;
-    const retry = mayRetry ? `, so ${clientOf(write)} can safely ${retryText(facts, write)}` : '';
-    return { subject: [], required: [failureText(facts, write), `It changed nothing${retry}.`] };
+    const retry: Claim = mayRetry ? retryOf(facts, write) : { is: 'harmless', request: write };
+    return { subject: [], required: [failureOf(facts, write), retry] };
   }
   const made = madeBy(view, write);
   const copies = copiesOf(facts, view, made);
   const isSaved = write.outcome === 'ok';
   const isNodeSpared = isSaved && isSpared(facts, view, write, copies);
-  const heard = isSaved ? successText(facts, view, write, copies) : failureText(facts, write);
+  const heard = isSaved ? successOf(facts, view, write, copies) : failureOf(facts, write);
   const about = { subject: made, isNodeSpared };
   const isReplaced = isSuperseded(facts, view, write);
   if (made.length === 0 && isSaved && !isReplaced && isLost(facts, view, write)) {
-    const loss = `${subjectOf(write)} succeeded, but it is lost: no node stores it any more.`;
-    const moral = 'An acknowledgement does not survive the loss of every copy.';
-    const left = view.alive.length > 0 ? essential(newestText(facts, view)) : moral;
-    return { subject: [], harm: [loss], required: [], optional: [left] };
+    const left = view.alive.length > 0 ? essential(newestOf(facts, view)) : undefined;
+    const harm: Claim[] = [{ is: 'succeeded-but-lost', request: write }];
+    return { subject: [], harm, required: [], optional: [left ?? { is: 'not-durable' }] };
   }
   if (made.length === 0) {
-    const fate = isReplaced ? ['Another write has superseded it.'] : absence(facts, write);
-    return {
-      ...about,
-      required: [heard, ...fate],
-      optional: [isReplaced ? '' : unsyncedText(facts, write, copies)],
-    };
+    if (isReplaced) return { ...about, required: [heard, { is: 'superseded' }] };
+    const required = [heard, ...absence(facts, write)];
+    return { ...about, required, optional: [unsynced(facts, write, copies)] };
   }
-  const what = write.kind === 'delete' ? 'its tombstone' : 'it';
-  const opening = { ok: '', pending: 'So far, ', timeout: 'Yet ' }[write.outcome];
-  const stored = `${opening}${holdersText(facts, copies, what)}`;
-  if (isReplaced)
-    return { ...about, required: [heard, `${stored}, but another write has superseded it.`] };
-  const required = [heard, `${stored}.`];
-  if (write.outcome === 'pending') return { ...about, required };
+  const placed = stored(facts, copies, write.kind === 'delete' ? 'delete' : 'write');
+  const despite = write.outcome === 'ok' ? undefined : write.outcome;
+  const required = [heard, { ...placed, despite, isSuperseded: isReplaced }];
+  if (isReplaced || write.outcome === 'pending') return { ...about, required };
   const hasTwins = made.length > 1;
-  const count = made.length === 2 ? 'two' : made.length;
-  const result = `made ${count} concurrent versions.`;
-  const twins = hasTwins
-    ? [[`It had ${count} coordinators, which ${result}`, `Its coordinators ${result}`]]
-    : [];
+  const twin: Claim = { is: 'twins', count: made.length };
+  const twins = hasTwins ? [[twin, { ...twin, isBrief: true }]] : [];
   // That no replica can serve it matters more than how it came about.
   const isServed = copies.nodes.some((name) => isReachable(facts, name));
-  const others = siblingTexts(facts, view, made);
+  const others = siblingsOf(facts, view, made);
   if (isSaved)
     return {
       ...about,
@@ -80,17 +62,17 @@ export function writeAccount(facts: Facts, view: KeyView, write: OpView): KeySen
       required,
       optional: [
         ...twins.map((forms) => (isServed ? forms : essential(forms.slice(1)))),
-        unsyncedText(facts, write, copies),
+        unsynced(facts, write, copies),
         ...consequences(facts, view, copies, write),
-        hasTwins ? '' : substitution(facts, view, write),
+        hasTwins ? undefined : substitution(facts, view, write),
       ],
     };
   const holders = holdersOf(copies);
   const isHidden = canBeRead(facts) && !holders.some((name) => isReachable(facts, name));
-  const lesson = isHidden
-    ? `${absenceText(facts, holders)}, so reads can miss it ${untilReturn(holders)}. Then it can appear, despite the timeout.`
+  const lesson: Claim = isHidden
+    ? { is: 'hidden', absent: absentOf(facts, holders) }
     : advice(facts, write);
-  const faults = furtherFaultTexts(facts, view, write, copies, isHidden ? holders : []);
+  const faults = furtherFaults(facts, view, write, copies, isHidden ? holders : []);
   return { ...about, others, required: [...required, ...faults, lesson], optional: twins };
 }
 
@@ -98,31 +80,28 @@ export function writeAccount(facts: Facts, view: KeyView, write: OpView): KeySen
  * The sentence about a timeout names only the fault that caused it. These name the faults of the
  * other replicas and holders, except for those whose absence is `told` anyway.
  */
-function furtherFaultTexts(
+function furtherFaults(
   facts: Facts,
   view: KeyView,
   write: OpView,
   copies: Copies,
   told: readonly string[],
-): string[] {
+): Claim[] {
   const { via, coordinator } = write;
   const cause = [via, coordinator].find((name) => name && faultDuring(facts, write, name));
   if (!cause) return [];
   const holders = holdersOf(copies);
   const skipped = [cause, ...told, ...copies.hints.map(({ owner }) => owner)];
   const silent = facts.view?.unreported?.map((node) => facts.snap.ring.nodes[node]?.name) ?? [];
-  const hits = unique([...replicasOf(facts, view), ...holders]).flatMap((name) => {
-    const phrase = !skipped.includes(name) && phraseDuring(facts, write, name);
+  const hits = new Map<string, Claim<'also-hit'>>();
+  for (const name of unique([...replicasOf(facts, view), ...holders])) {
+    const fault = faultDuring(facts, write, name);
+    if (!fault || skipped.includes(name)) continue;
     const lacks = !holders.includes(name) && !silent.includes(name);
-    return phrase ? { name, phrase, lacks } : [];
-  });
-  const sentences = hits.map(({ phrase: [one, many = one], lacks }) => {
-    const alike = hits.filter((hit) => hit.phrase[0] === one && hit.lacks === lacks);
-    const names = alike.map(({ name }) => name);
-    const effect = lacks ? `, and ${plural(names.length, 'lacks', 'lack')} it` : '';
-    return `${withVerb(names, one, many)} too${effect}.`;
-  });
-  return unique(sentences);
+    const alike = hits.get(`${fault} ${lacks}`)?.nodes ?? [];
+    hits.set(`${fault} ${lacks}`, { is: 'also-hit', nodes: [...alike, name], fault, lacks });
+  }
+  return [...hits.values()];
 }
 
 /** The engine lists one lost write for each key. If nothing of the key is left, its siblings are lost too. */
@@ -139,24 +118,22 @@ const readSince = ({ requests }: Facts, write: OpView): OpView | undefined =>
       key === write.key && kind === 'get' && outcome === 'ok' && started_ms > write.started_ms,
   );
 
-function advice(facts: Facts, write: OpView): string {
+function advice(facts: Facts, write: OpView): Claim {
   const read = readSince(facts, write);
-  const meaning = 'The timeout means “unknown”';
-  if (read ? !write.made : !canBeRead(facts)) return `${meaning}.`;
-  if (!read)
-    return `${meaning}: ${clientOf(write)} should read ${keyText(facts)} before trying again.`;
+  if (!read || !write.made)
+    return { is: 'uncertain', request: write, shouldRead: !read && canBeRead(facts) };
   const isShown =
     write.kind === 'delete'
       ? read.versions.every(({ deleted }) => deleted)
       : read.versions.some((one) => hasMade(write, one));
-  return `${meaning}, and ${requestText(read)} ${isShown ? 'showed that it took effect' : 'did not find it'}.`;
+  return { is: 'read-since', read, isShown };
 }
 
 /** Explains a card that showed the write, and was empty once its node had crashed. */
-function unsyncedText(facts: Facts, write: OpView, copies: Copies): string {
+function unsynced(facts: Facts, write: OpView, copies: Copies): Sentence {
   const { answers, started_ms } = write;
   const [first] = answers;
-  if (!first || facts.unreported || holdersOf(copies).includes(first.node)) return '';
+  if (!first || facts.unreported || holdersOf(copies).includes(first.node)) return undefined;
   const isKilled = facts.snap.actions.some(
     ({ kind, nodes, from_ms }) =>
       kind === 'kill' &&
@@ -166,35 +143,30 @@ function unsyncedText(facts: Facts, write: OpView, copies: Copies): string {
   );
   const isGone =
     isKilled && !first.stands_in_for && !hasLostDiskSince(facts, first.node, started_ms);
-  return isGone ? `${markNode(first.node)} went down before its copy was on its disk.` : '';
+  return isGone ? { is: 'unsynced', node: first.node } : undefined;
 }
 
 /** Names those who store a sibling of the write, which a retry after a timeout can leave behind. */
-function siblingTexts(facts: Facts, view: KeyView, own: readonly Version[]): string[] | undefined {
-  const others = view.alive.filter((one) => !includes(own, one));
-  const holders = holdersOf(copiesOf(facts, view, others));
-  const [other, more] = others;
-  if (!other || holders.length === 0) return undefined;
-  const isEqual = own.some(({ value }) => value === other.value);
-  const version = isEqual
-    ? 'a concurrent version with the same value'
-    : `the concurrent version ${quoted(facts, other.value)}`;
-  const one = other.deleted ? 'a concurrent tombstone' : version;
-  const fact = `${withVerb(holders, 'has', 'have')} ${more ? 'concurrent versions' : one}`;
-  return [`${fact}, so ${keyText(facts)} has siblings.`, `${fact}.`];
+function siblingsOf(facts: Facts, view: KeyView, own: readonly Version[]): Forms {
+  const versions = view.alive.filter((one) => !includes(own, one));
+  const holders = holdersOf(copiesOf(facts, view, versions));
+  if (holders.length === 0) return undefined;
+  const isEqual = own.some(({ value }) => value === versions[0]?.value);
+  const claim: Claim = { is: 'siblings', holders, versions, isEqual };
+  return [claim, { ...claim, isBrief: true }];
 }
 
 /** A node that is no replica forwards a write to the first replica that responds. */
-function substitution(facts: Facts, view: KeyView, write: OpView): string {
+function substitution(facts: Facts, view: KeyView, write: OpView): Sentence {
   const { via, coordinator } = write;
   const [first] = replicasOf(facts, view);
-  if (!first || !coordinator || [via, first].includes(coordinator)) return '';
+  if (!first || !coordinator || [via, first].includes(coordinator)) return undefined;
   return faultDuring(facts, write, first)
-    ? `${markNode(coordinator)} was the coordinator in place of ${markNode(first)}.`
-    : '';
+    ? { is: 'substituted', role: 'coordinator', node: coordinator, replaced: first }
+    : undefined;
 }
 
-function successText(facts: Facts, view: KeyView, write: OpView, copies: Copies): string {
+function successOf(facts: Facts, view: KeyView, write: OpView, copies: Copies): Claim {
   const replicas = replicasOf(facts, view);
   const responders = acknowledgementsOf(write).map(({ node }) => node);
   const isSkipped = (name: string): boolean => {
@@ -204,7 +176,6 @@ function successText(facts: Facts, view: KeyView, write: OpView, copies: Copies)
     return isKnown && !isReachable(facts, name);
   };
   const skipped = replicas.filter(isSkipped);
-  const succeeded = `${subjectOf(write)} succeeded`;
   const isAcross = (name: string): boolean =>
     !responders.includes(name) &&
     !copies.nodes.includes(name) &&
@@ -215,10 +186,9 @@ function successText(facts: Facts, view: KeyView, write: OpView, copies: Copies)
   const without = replicas.filter(
     (name) => skipped.includes(name) || isAcross(name) || wasReplaced(name),
   );
-  if (skipped.length > 0) return `${succeeded} without ${nodeList(without)}.`;
-  const { node } = facts;
-  const isBystander = node && isSpared(facts, view, write, copies);
-  return `${succeeded}${isBystander ? `, and did not need ${markNode(node)}` : ''}.`;
+  if (skipped.length > 0) return { is: 'succeeded', request: write, without };
+  const spared = isSpared(facts, view, write, copies) ? facts.node : undefined;
+  return { is: 'succeeded', request: write, spared };
 }
 
 /** Whether all replicas have acknowledged a write, and the visitor's node has had no part in it. */
@@ -230,24 +200,16 @@ function isSpared(facts: Facts, view: KeyView, write: OpView, copies: Copies): b
 }
 
 /** Describes a write of which no copy is known. */
-function absence(facts: Facts, write: OpView): string[] {
-  const { unreported = [], snap } = facts;
+function absence(facts: Facts, write: OpView): Claim[] {
+  const { unreported, snap } = facts;
   const next = write.outcome === 'timeout' ? [advice(facts, write)] : [];
-  if (write.outcome !== 'ok' && !write.made)
-    return ['The nodes have not reported what became of it.', ...next];
-  if (unreported.length > 0) {
-    const silent = withVerb(unreported, 'has', 'have');
-    return [`No node has reported a copy, but ${silent} not reported since.`, ...next];
-  }
-  if (write.outcome === 'pending') return ['No node stores it so far.'];
-  if (write.outcome === 'timeout') {
-    if (facts.unreported) return ['No node has reported a copy.', ...next];
-    const now = Number(snap.state.now_ms);
-    const mayArrive = snap.actions.some((one) => faultOf(one)?.delays && lastsAt(one, now));
-    if (mayArrive) return ['No node stores it so far.', ...next];
-    if (readSince(facts, write)) return ['No node stores it. The write is gone.'];
-    const client = clientOf(write);
-    return [`No node stores it. The write is gone, but ${client} cannot know that without a read.`];
-  }
-  return ['No node stores it any more.'];
+  if (write.outcome !== 'ok' && !write.made) return [{ is: 'fate-unreported' }, ...next];
+  if (unreported && (unreported.length > 0 || write.outcome === 'timeout'))
+    return [{ is: 'unreported', silent: [...unreported] }, ...next];
+  if (write.outcome === 'ok') return [{ is: 'not-stored', when: 'any more' }];
+  const now = Number(snap.state.now_ms);
+  const isDelayed = snap.actions.some((one) => faultOf(one)?.delays && lastsAt(one, now));
+  if (write.outcome === 'pending' || isDelayed)
+    return [{ is: 'not-stored', when: 'so far' }, ...next];
+  return [{ is: 'gone', request: write, isUnread: !readSince(facts, write) }];
 }

@@ -61,7 +61,9 @@ test.each([0, 2, 4])(
           const whatIf = { scenario: run.kept, moved_ms, now_ms, key: CART, request: request.id };
           const witness = new Replay(whatIf);
           const isAccount = statement.is === 'account';
-          const flaws = isAccount ? accountFlaws(witness, text) : unannouncedChanges(witness);
+          const flaws = isAccount
+            ? accountFlaws(witness, statement.facts)
+            : unannouncedChanges(witness);
           expect(flaws, where).toEqual([]);
           if (!moment && request.outcome === 'ok' && SCRIPTED.includes(statement.is)) continue;
           expect(statement.is, where).toBe('account');

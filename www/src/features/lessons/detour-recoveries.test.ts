@@ -1,7 +1,8 @@
 /** Slow recoveries, and lies that the judge must catch. tests/screen/transcript.txt has the usual accounts. */
 
 import { expect, test, vi } from 'vitest';
-import { accountFlaws } from '../../account/oracle-judge.test-support';
+import { claimsOf } from '../../account/account';
+import { claimFlaws } from '../../account/oracle-judge.test-support';
 import type { Command } from '../../engine/actions';
 import { lessonOf } from '../../state/content/lessons';
 import { judgeDetour, kill, playing } from './detour.test-support';
@@ -51,22 +52,26 @@ test('a refill that takes more than a minute has not finished yet', async () => 
   );
 });
 
-test.each([
-  ['Anti-entropy updated', 'Hinted handoff updated', 'false'],
-  ['C from A', 'C from B', 'false'],
-  ['after 4.8 s', 'after 4.7 s', 'false'],
-  ['D is down', 'C is down', 'false'],
-  ['A, B and C store', 'A and B store', 'false'],
-  ['the newest version', 'the tombstone', 'false'],
-  ['does no harm', 'does some harm', 'unknown'],
-  [/Anti-entropy.*? s\. /, '', 'unnamed'],
-])('the oracle rejects an account in which %s has become "%s"', async (truth, lie, verdict) => {
+test('the judge rejects a claim with one wrong field, and an omitted recovery', async () => {
   const lesson = await playing(3, 1);
   await lesson.act(kill('D'));
   const moved_ms = lesson.run.frame.now;
   await lesson.act(restart('C'));
-  const { text, witness } = judgeDetour(lesson, moved_ms);
-  expect(accountFlaws(witness, text.replace(truth, lie)).join()).toMatch(`${verdict}: `);
+  const { facts, witness } = judgeDetour(lesson, moved_ms);
+  const claims = claimsOf(facts);
+  for (const [kind, lie] of [
+    ['recovered', { mechanism: 'handoff' }],
+    ['recovered', { from: ['B'] }],
+    ['recovered', { took_ms: 4700 }],
+    ['hint-repeats', { absent: { nodes: ['D'], how: 'paused' } }],
+    ['stored', { nodes: ['A', 'B'] }],
+    ['stored', { what: 'tombstone' }],
+  ] as const) {
+    const told = claims.map((claim) => (claim.is === kind ? { ...claim, ...lie } : claim));
+    expect(claimFlaws(witness, told)).toContain(`false: ${kind}`);
+  }
+  const rest = claims.filter(({ is }) => is !== 'recovered');
+  expect(claimFlaws(witness, rest)).toEqual(['unnamed: mended at C']);
 });
 
 test('the oracle rejects an account that is told before the handoff', async () => {
@@ -82,12 +87,11 @@ test('the oracle rejects an account that is told before the handoff', async () =
 test('the judge rejects an account that omits or miscounts the lost keys, or tells of them late', async () => {
   const lesson = await playing(9, 6);
   await accounts(lesson, ...[...'ABCD'].map(erase));
-  const { text, witness } = judgeDetour(lesson, lesson.guide.detour.moves.at(-1).at_ms);
-  const [loss, count] = /^(\d+) of 200 keys are lost for good\. /.exec(text);
+  const { facts, witness } = judgeDetour(lesson, lesson.guide.detour.moves.at(-1).at_ms);
+  const [loss, ...rest] = claimsOf(facts);
   const stored = Object.values(witness.nodes).flatMap(({ keys }) => Object.keys(keys));
-  expect(Number(count)).toBe(200 - new Set(stored).size);
-  const flawsOf = (lie: string): string => accountFlaws(witness, lie).join();
-  expect(flawsOf(text.replace(loss, ''))).toMatch(/^omitted: .*for good/);
-  expect(flawsOf(text.replace(count, '1'))).toMatch(/^false: 1 of 200/);
-  expect(flawsOf(`${text.replace(loss, '')} ${loss.trim()}`)).toBe('the worst is not first');
+  expect(loss).toMatchObject({ is: 'keys-lost', count: 200 - new Set(stored).size });
+  expect(claimFlaws(witness, rest)).toEqual(['omitted: the lost keys']);
+  expect(claimFlaws(witness, [{ ...loss, count: 1 }, ...rest])).toEqual(['false: keys-lost']);
+  expect(claimFlaws(witness, [...rest, loss])).toEqual(['the worst is not first']);
 });

@@ -1,10 +1,11 @@
 /** Takes detours in a lesson on the real engine. The test must hold the animations. */
 
 import { vi } from 'vitest';
+import type { Facts } from '../../account/facts';
 import { accountFlaws } from '../../account/oracle-judge.test-support';
 import { Replay } from '../../account/oracle-replay.test-support';
 import { whatIfTitle } from '../../account/title';
-import { detourText } from '../../account/what-if';
+import { detourFacts, detourText } from '../../account/what-if';
 import { type Command, ROUNDING_MS } from '../../engine/actions';
 import type { App } from '../../state/app';
 import type { Step } from '../../state/content/format';
@@ -77,5 +78,6 @@ export function judgeDetour(
     key: ui.selection.key,
     request: detour.request,
   });
-  return { text, witness, flaws: accountFlaws(witness, text) };
+  const facts = detourFacts(run, detour) as Facts;
+  return { text, facts, witness, flaws: accountFlaws(witness, facts) };
 }

@@ -136,7 +136,7 @@ test('the lesson’s own heal does not end the visitor’s fault, unless the vis
 test('an isolation outlasts the lesson’s heal, and the next read avoids that node', async () => {
   const { act, press, offers, run } = await playing(5, 6);
   expect(await act({ cut: { from: ['A'], to: [...'BCDEF'] } })).toMatch(
-    /^Bob’s read was rejected: .* only 1 primary replica appears to be up\./,
+    /^Bob’s read was rejected: “.* only 1 primary replica appears to be up”\./,
   );
   expect(await press('Read the cart')).toMatch(/^Bob’s read returned “milk, eggs”/);
   await press('Reconnect A');

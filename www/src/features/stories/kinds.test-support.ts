@@ -1,7 +1,7 @@
 /** For unit tests: one story of each kind, and the judge's verdict on a what-if in it. */
 
 import { expect, vi } from 'vitest';
-import { accountFlaws } from '../../account/oracle-judge.test-support';
+import { claimFlaws, formFlaws } from '../../account/oracle-judge.test-support';
 import { Replay } from '../../account/oracle-replay.test-support';
 import type { About, KeyView } from '../../engine/types';
 import { plainText } from '../../state/node-marks';
@@ -62,7 +62,7 @@ export const KINDS: [name: string, settings: Config, script: (object | number)[]
 export function judgeWhatIf({ app, stories }: Shop) {
   const { key, steps, branch } = stories.story as Story;
   const { at_ms, text, request } = steps.at(-1) as Step;
-  const moves = branch?.moves ?? [];
+  const { moves = [], claims = [] } = branch ?? {};
   const form = JSON.parse(app.run.kept);
   const witness = new Replay({
     scenario: JSON.stringify({ ...form, script: [...form.script, ...moves] }),
@@ -72,5 +72,6 @@ export function judgeWhatIf({ app, stories }: Shop) {
     key,
     request: request?.started_ms,
   });
-  return { text: plainText(text), witness, flaws: accountFlaws(witness, text) };
+  const flaws = [...claimFlaws(witness, claims), ...formFlaws(plainText(text))];
+  return { text: plainText(text), claims, witness, flaws };
 }

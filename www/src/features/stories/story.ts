@@ -1,5 +1,6 @@
 /** A story, and what it needs to know of the moment at which the user asked for it. */
 
+import type { Claim } from '../../account/claims';
 import type { HealthReport, RunSettings } from '../../engine/types';
 import type { App } from '../../state/app';
 import type { ScriptEntry } from '../../state/content/format';
@@ -58,6 +59,8 @@ export interface Branch {
   followed: readonly Followed[];
   /** What really became of the last of them, or else of the key. */
   reality: string;
+  /** What the what-if's last step says. */
+  claims: readonly Claim[];
 }
 
 export interface Story {

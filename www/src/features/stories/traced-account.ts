@@ -1,7 +1,8 @@
 /** Gives the account of a traced request, or of its key's copies, at a time that the run need not have reached. */
 
-import { sentencesOf } from '../../account/account';
-import type { Sentences } from '../../account/sentences';
+import { draftOf } from '../../account/account';
+import type { Claim } from '../../account/claims';
+import type { Draft } from '../../account/sentences';
 import { ROUNDING_MS } from '../../engine/actions';
 import type { TrialQuestion } from '../../engine/protocol';
 import type {
@@ -17,9 +18,9 @@ import type {
 import { isInFlight } from '../../state/in-flight';
 import type { Outlook } from '../../state/outlook/outlook';
 import type { Session } from '../../state/session';
-import { shortened, valueText } from '../../state/text';
+import { valueText } from '../../state/text';
 import { endOf, type Facts, itemsIn } from './facts';
-import { list, wordsOf } from './words';
+import { wordsOf } from './words';
 
 export interface AccountQuery {
   at_ms: number;
@@ -103,7 +104,7 @@ export async function tracedAccount(
   session: Pick<Session, 'ask'>,
   facts: Facts,
   { at_ms, request, node, outlook, began_ms, returned = [] }: AccountQuery,
-): Promise<Sentences> {
+): Promise<Draft> {
   const { trace, moment } = facts;
   const questions: TrialQuestion[] = [
     ['seek', at_ms],
@@ -135,17 +136,17 @@ export async function tracedAccount(
     requests: writes.map((one) => viewOf(facts, view, one, ops)).reverse(),
   };
   const stored = view.alive.flatMap(({ value }) => itemsIn(valueText(value)));
-  const items = returned.filter((item) => stored.includes(item)).map((item) => shortened(item));
-  const back = `The cart has ${list(items)} again, despite the checkout.`;
-  const withItems = ({ harm = [], ...rest }: Sentences): Sentences => ({
+  const items = returned.filter((item) => stored.includes(item));
+  const withItems = ({ harm = [], ...rest }: Draft): Draft => ({
     ...rest,
-    harm: items.length > 0 ? [...harm, back] : harm,
+    harm: items.length > 0 ? [...harm, { is: 'items-back', items }] : harm,
   });
-  if (!request || !own) return withItems(sentencesOf({ ...ofKey, node }));
-  const account = sentencesOf({ ...known, node, request: own, requests: [own] });
+  if (!request || !own) return withItems(draftOf({ ...ofKey, node }));
+  const account = draftOf({ ...known, node, request: own, requests: [own] });
   if (!isOvertaken(facts, request, at_ms)) return withItems(account);
-  const { required, ...rest } = sentencesOf(ofKey);
-  const sequel = own.stale ? 'That was stale, and a write has followed.' : 'A write has followed.';
-  const change = request.is_read ? sequel : 'Another write has superseded it.';
+  const { required, ...rest } = draftOf(ofKey);
+  const change: Claim = request.is_read
+    ? { is: 'write-followed', wasStale: Boolean(own.stale) }
+    : { is: 'superseded' };
   return withItems({ ...rest, required: [...account.required.slice(0, 1), change, ...required] });
 }

@@ -2,7 +2,7 @@
 
 import { expect, test, vi } from 'vitest';
 import { Rng } from '../../../shared/rng.ts';
-import { accountFlaws } from '../../account/oracle-judge.test-support';
+import { claimFlaws } from '../../account/oracle-judge.test-support';
 import { plainText } from '../../state/node-marks';
 import { runOf } from '../../state/share';
 import { kill, restart } from '../../state/shop.test-support';
@@ -144,12 +144,13 @@ async function sequelOf(name: string, step: RegExp, ...commands: object[]) {
 test('the judge catches a false sentence in a story’s what-if', async () => {
   const shop = await sloppyWrite(/strict quorum/);
   await shop.app.actions.act(kill('H', 'lose'));
-  const { text, witness, flaws } = judgeWhatIf(shop);
-  const flawsOf = (truth, lie) => accountFlaws(witness, text.replace(truth, lie)).join();
+  const { claims, witness, flaws } = judgeWhatIf(shop);
+  const [loss, heard, stored, ...rest] = claims;
+  const flawsOf = (...first) => claimFlaws(witness, [...first, ...rest]);
   expect(flaws).toEqual([]);
-  expect(flawsOf('G stores it', 'E and G store it')).toMatch(/^false: E and G store it/);
-  expect(flawsOf('without E and F', 'without G')).toMatch(/^false: .* without G/);
-  expect(flawsOf(/^H lost.*?\. /, '')).toMatch(/^omitted: .*hints/);
+  expect(flawsOf(loss, heard, { ...stored, nodes: ['E', 'G'] })).toEqual(['false: stored']);
+  expect(flawsOf(loss, { ...heard, without: ['G'] }, stored)).toEqual(['false: succeeded']);
+  expect(flawsOf(heard, stored)).toEqual(['omitted: the lost hints']);
 });
 
 test('a hint that was sent before its holder died still arrives', async () => {
