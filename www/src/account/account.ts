@@ -27,6 +27,7 @@ import {
   type Sentences,
   toldIn,
 } from './sentences';
+import { survivorsAccount } from './survivors';
 import { writeAccount } from './write';
 
 /** Returns no sentence if the facts name neither a key nor a node. */
@@ -84,8 +85,8 @@ function topicOf(facts: Facts): Sentences {
 function copiesAccount(facts: Facts, view: KeyView): KeySentences {
   const { request } = facts;
   if (!request) return keyAccount(facts, view);
-  const account = request.kind === 'get' ? readAccount : writeAccount;
-  return account(facts, view, request);
+  if (request.kind === 'get') return readAccount(facts, view, request);
+  return survivorsAccount(facts, view, request) ?? writeAccount(facts, view, request);
 }
 
 /** Returns the claims that are told, after the word limit has been applied. */

@@ -50,7 +50,11 @@ export function madeBy(view: KeyView, write: OpView): Version[] {
 
 /** Whether another write has replaced the versions of this one, wherever they may still be. */
 export function isSuperseded(facts: Facts, view: KeyView, write: OpView): boolean {
-  if (madeBy(view, write).length > 0) return !view.alive.some((one) => hasMade(write, one));
+  const [made] = madeBy(view, write);
+  // Real nodes also leave a tombstone out of `alive` if it is only concurrent with a value.
+  const mayBeHidden = made?.deleted && facts.unreported && facts.versioning !== 'last-write-wins';
+  if (mayBeHidden && !view.alive.some(({ clock }) => descendsFrom(clock, made.clock))) return false;
+  if (made) return !view.alive.some((one) => hasMade(write, one));
   if (view.superseded.flat().includes(write.id)) return true;
   // The other versionings have clocks that can seem ordered when they are not.
   const [own] = facts.versioning === 'vector-clock' && !facts.unreported ? write.versions : [];

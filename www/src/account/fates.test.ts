@@ -164,3 +164,25 @@ test('two writes of one value that both time out are told apart', async () => {
   expect(unreported).toContain('timed out. The nodes have not reported what became of it.');
   sim.free();
 });
+
+test('a delete names the value that it had not seen, until a write supersedes both', async () => {
+  const { sim, id, issue, factsOf } = await start({ down: '', via: 'A' });
+  const send = (kind, request) => {
+    const op = issue({ [kind]: { key: CART, via: 'B', client: 'Ann', ...request } });
+    sim.seek(sim.op(op).started_ms + 1000);
+    return op;
+  };
+  send('put', { value: 'jam', client: 'Bob', via: 'C' });
+  const removal = send('delete', { context: id });
+  const told = () => {
+    const facts = factsOf({ request: sim.op(removal) });
+    expect(accountFlaws(new Witness(seenIn(sim, CART), removal), facts)).toEqual([]);
+    return accountOf(facts);
+  };
+  expect(told()).toBe(
+    'Ann’s delete succeeded, but it had not seen the version “jam”, which A, B and C still store.',
+  );
+  send('put', { value: 'tea', context: send('get') });
+  expect(told()).toBe('Ann’s delete succeeded. Another write has superseded it.');
+  sim.free();
+});

@@ -92,7 +92,7 @@ function untoldFate(
   versions: Version[],
 ): Record<string, unknown> {
   const { kind, outcome } = run.request ?? {};
-  const copies = kind === 'get' ? [] : run.copiesOf(versions);
+  const copies = kind === 'get' || has(claims, 'survived') ? [] : run.copiesOf(versions);
   const reachable = copies.filter(({ node }) => run.isReachable(node));
   const isSuperseded = claims.some(
     (it) => it.is === 'superseded' || (it.is === 'stored' && it.isSuperseded),
@@ -105,6 +105,8 @@ function untoldFate(
     has(claims, 'rejected', 'via-down', 'timed-out', 'interrupted');
   return {
     'omitted: the outcome': kind && !isHeard,
+    'omitted: the value that survived the delete':
+      isCurrent && kind === 'delete' && outcome === 'ok' && run.newest.some((it) => !it.deleted),
     'omitted: the holders': copies.length > 0 && !has(claims, 'stored', 'fate-unreported'),
     'omitted: that no holder can be reached': isCurrent && !reachable[0] && !isAbsenceTold,
     'omitted: that only hints can be reached':
