@@ -1,12 +1,13 @@
 /** The steps of one request: who was asked, who answered with what, and what the client got. */
 
 import type { TracedCall, TracedRequest } from '../../engine/types';
+import { groupsOf } from '../../state/groups';
 import { duration } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
 import { affecting, blocking, OUTAGES } from './actions';
 import { distinct, endOf, type Facts } from './facts';
 import { inOrder, type Step, step } from './story';
-import { agree, groupsOf, list, sentences, wordsOf } from './words';
+import { agree, list, sentences, wordsOf } from './words';
 
 const nodesOf = (calls: readonly TracedCall[]): number[] => calls.map(({ node }) => node);
 

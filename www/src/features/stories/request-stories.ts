@@ -1,6 +1,7 @@
 /** The story of a request, for each outcome that it can have. */
 
 import type { TracedRequest } from '../../engine/types';
+import { groupsOf } from '../../state/groups';
 import { count, duration, shortened } from '../../state/text';
 import { blocking } from './actions';
 import { ofBacklog, ofDelay, ofFailure, ofMiss, ofOutage } from './causes';
@@ -26,7 +27,7 @@ import {
   versionSteps,
   whereabouts,
 } from './version-steps';
-import { agree, groupsOf, list, sentences, wordsOf } from './words';
+import { agree, list, sentences, wordsOf } from './words';
 
 /** Outweighs all other complications of an example. */
 const ALIKE = 100;

@@ -1,9 +1,10 @@
 /** Turns the trace of a key into one strip for each node, and into a list of what happened. */
 
 import type { ChangeReason, TracedChange } from '../../engine/types';
+import { groupsOf } from '../../state/groups';
 import { OUTAGES } from './actions';
 import { distinct, type Facts } from './facts';
-import { groupsOf, wordsOf } from './words';
+import { wordsOf } from './words';
 
 export interface Span {
   from_ms: number;

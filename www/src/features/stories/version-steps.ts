@@ -1,13 +1,14 @@
 /** The steps that tell how a version was made and lost, and how two came to be concurrent. */
 
 import type { TracedChange, TracedRequest } from '../../engine/types';
+import { groupsOf } from '../../state/groups';
 import { affecting, type Cause, firstFound } from './actions';
 import { ofDelay, ofMiss } from './causes';
 import { endOf, type Facts } from './facts';
 import { quorumPicture } from './quorums';
 import { readSummary, writeSummary } from './request-steps';
 import { inOrder, type Step, type Story, step } from './story';
-import { agree, causeSentence, groupsOf, sentences, wordsOf } from './words';
+import { agree, causeSentence, sentences, wordsOf } from './words';
 
 /** A part of a story. */
 export interface Account {

@@ -4,6 +4,7 @@ import { clausesOf } from '../../account/title';
 import { lastsAt, ROUNDING_MS } from '../../engine/actions';
 import type { RunAction, TracedChange, TracedRequest } from '../../engine/types';
 import { changesOf } from '../../state/changes';
+import { groupsOf } from '../../state/groups';
 import { IDLE_MS } from '../../state/outlook/play';
 import { duration, shortened } from '../../state/text';
 import { distinct, endOf, type Facts } from './facts';
@@ -11,7 +12,7 @@ import { pictureOf, readSummary, requestSteps, writeSummary } from './request-st
 import { inOrder, type Step, step } from './story';
 import { changeText } from './strips';
 import { BEFORE_MS } from './version-steps';
-import { groupsOf, list, sentences, wordsOf } from './words';
+import { list, sentences, wordsOf } from './words';
 
 /** With more recoveries than this, each gets only one step. */
 const DETAILED_MAX = 2;

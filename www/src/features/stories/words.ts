@@ -3,6 +3,7 @@
 import { listed } from '../../../shared/prose.ts';
 import type { TracedRequest } from '../../engine/types';
 import { FAULTS, type FaultKind, isFault, type Phrase } from '../../state/faults';
+import { groupsOf } from '../../state/groups';
 import { markNode } from '../../state/node-marks';
 import { isShopCart } from '../../state/shop/scenario';
 import { cartText, shortened } from '../../state/text';
@@ -32,15 +33,6 @@ export const namesOf = ({ names }: Moment, nodes: readonly number[]): string =>
       .sort((a, b) => a - b)
       .map((node) => (names[node] ? markNode(names[node]) : 'a new node')),
   );
-
-export function groupsOf<T, K>(items: readonly T[], keyOf: (item: T) => K): [K, T[]][] {
-  const groups = new Map<K, T[]>();
-  for (const item of items) {
-    const key = keyOf(item);
-    if (!groups.get(key)?.push(item)) groups.set(key, [item]);
-  }
-  return [...groups];
-}
 
 export interface Words {
   key: string;
