@@ -5,7 +5,6 @@ import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { perform } from '../../www/src/features/live/narration';
 import { slowDeviceText } from '../../www/src/features/live/shop-widgets';
 import { transportsOf } from '../../www/src/live/observing/transports';
-import { plainText } from '../../www/src/state/node-marks';
 import { reason } from '../../www/src/ui/shop/health-words';
 import { incidentSteps } from '../../www/src/ui/shop/incident-steps';
 import { loadModule } from '../stack/world.mjs';
@@ -223,25 +222,30 @@ test.each(SEEDS)('drawn and followed requests are what the nodes did (seed %i)',
 
     expect(await one.run('follow', () => ring.follower.follow())).toBeUndefined();
     const { write, steps } = ring.follower.story;
-    const text = plainText(steps.map((step) => step.text).join(' '));
+    const stated = (...kinds) =>
+      steps.flatMap((it) => it.statements).filter(({ is }) => kinds.includes(is));
+    const nodesIn = (kind) => stated(kind).flatMap(({ node, nodes }) => nodes ?? node);
     const stored = (node) =>
       fromJournal(world.machine(node), (it) => it.report([write.key], 0, '').named[0]);
     const replicas = stored('A').replicas.map((id) => ring.reports.names.get(id));
-    expect(/Its replicas? \w+ (.*?)\./.exec(text)[1].split(/, | and /)).toEqual(replicas);
-    expect(text.includes('E is down')).toBe(replicas.includes('E'));
+    expect(nodesIn('step-replicas').sort()).toEqual(replicas.toSorted());
+    expect(nodesIn('step-down')).toEqual(replicas.filter((it) => it === 'E'));
     if (quorum === 'sloppy') expect(replicas).toContain('E');
-    const holders = [
-      ...text.matchAll(/(\w)(?: is the coordinator, and)? stores a hinted replica for E/g),
-    ].map((it) => it[1]);
+    const holders = stated('step-hint').flatMap((it) => (it.hintFor === 'E' ? it.node : []));
     if (quorum === 'sloppy') expect(holders).toHaveLength(1);
     for (const holder of holders)
       expect(stored(holder).copies).toMatchObject([{ hint_for: world.machine('E').id }]);
-    for (const step of steps.filter((it) => /sends|forwards|acknowledges/.test(it.text))) {
-      expect(step.text).toContain(`over ${transport}.`);
-    }
+    const recipients = stated('step-sent').flatMap(({ from, to }) =>
+      to.filter((it) => it.node !== from),
+    );
+    for (const { node, isFallback } of recipients)
+      expect(isFallback).toBe(!replicas.includes(node));
+    for (const link of [...recipients, ...stated('step-forwarded', 'step-acknowledged')])
+      if (!link.isOwn) expect(link.transport).toBe(transport);
     if (write.route.is_failed) return;
-    const counted = /succeeded in .*?: (.*) acknowledged it/.exec(text)[1].split(/, | and /);
-    expect(counted).toHaveLength(w);
+    const counted = stated('step-succeeded')[0].responders;
+    const places = stated('step-acknowledged').filter(({ node }) => counted.includes(node));
+    expect(places.map(({ place }) => place)).toEqual(Array.from({ length: w }, (_, i) => i + 1));
     expect([...replicas, ...(quorum === 'sloppy' ? holders : [])]).toEqual(
       expect.arrayContaining(counted),
     );

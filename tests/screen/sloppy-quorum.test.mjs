@@ -2,7 +2,6 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { rankOf } from '../../www/src/live/observing/follower';
-import { plainText } from '../../www/src/state/node-marks';
 import { EAST_CUT_OFF } from '../../www/src/state/shop.test-support';
 import { loadModule } from '../stack/world.mjs';
 import { down, EAST, fromJournal, press, shown, withShop } from './shop.mjs';
@@ -36,12 +35,10 @@ test('the count and the followed write agree with where the carts are stored', (
       const { steps, write } = ring.follower.story;
       await one.run('close', () => ring.follower.close());
       expect(write.value).not.toBe('');
-      return plainText(steps.at(-1).text);
+      return steps.at(-1).statements[0];
     };
     const expectSaved = async () => {
-      expect(await ending()).toMatch(
-        /^A strict quorum would have refused this write: W = 2, but only 1 replica/,
-      );
+      expect(await ending()).toEqual({ is: 'step-strict-refuses', need: 2, reachable: 1 });
       await world.scheduler.pass(8_000);
       const text = isCut
         ? one.panels.things.results.get('Cut off a data centre')
@@ -51,9 +48,7 @@ test('the count and the followed write agree with where the carts are stored', (
       expect(Math.abs(said - expected)).toBeLessThanOrEqual(2);
     };
     await press(one, 'Kill E', 2_000);
-    expect(await ending()).toMatch(
-      /^With 2 replicas, .* an extra copy, from which E will catch up\.$/,
-    );
+    expect(await ending()).toMatchObject({ acknowledged: 2, absent: ['E'], hasHandoff: true });
     expect(ring.situation.report.saved_changes).toBe(0);
     await press(one, 'Kill . too', 500);
     await expectSaved();

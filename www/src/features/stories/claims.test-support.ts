@@ -126,10 +126,11 @@ export class Claims {
         const writes = this.#events('^A client writes');
         const isNear = (one: LogEvent) =>
           writes.some((it) => it.op !== one.op && Math.abs(it.at_ms - one.at_ms) < 4000);
-        return (
-          writes.some(isNear) &&
-          (textOf(this.story).match(/shopper (adds|checks out)/g)?.length ?? 0) > 1
+        const stated = new Set(this.story.steps.flatMap(({ statements = [] }) => statements));
+        const changes = [...stated].filter(
+          ({ is }) => is === 'step-adds' || is === 'step-checks-out',
         );
+        return writes.some(isNear) && changes.length > 1;
       },
     ],
     [
@@ -177,32 +178,6 @@ export class Claims {
           (hasMoved || own.every(({ node }) => !nodesIn(nodes).includes(nameOf(node))))
         );
       },
-    ],
-    [
-      '^With (\\d) replicas?, a strict quorum would have accepted',
-      (replicas) => Number(replicas) >= this.sim.ring().w,
-    ],
-    [
-      '^A strict quorum would have refused .* W = (\\d), but (?:only (\\d)|no) replica',
-      (need, reached = '0') => {
-        const { n, w, cuts } = this.sim.ring();
-        const { nodes } = this.sim.state();
-        const own = this.sim.key(this.story.key).walk.filter(({ place = n + 1 }) => place <= n);
-        const up = own.filter(({ node }) => nodes[nameOf(node)]?.state === 'up');
-        return Number(need) === w && Number(reached) < w && (cuts.length > 0 || up.length < w);
-      },
-    ],
-    [
-      '^(That is|Only) a sloppy quorum',
-      (word) => (word !== 'Only') === (this.sim.ring().quorum === 'sloppy'),
-    ],
-    [
-      'so the fallback nodes? @ keep',
-      (nodes) =>
-        nodesIn(nodes).every(
-          (node) =>
-            this.#events(`^${node} stores a hinted|sends ${node} a write .* hint`).length > 0,
-        ),
     ],
     [
       'writes? ha\\w+ left (.*) on @',

@@ -1,17 +1,21 @@
 /**
- * For unit tests: reads the sentences of a story, and checks each against the event log and the
- * stores of a second simulator. It uses no trace. A sentence that it does not know fails.
+ * For unit tests: checks a story's statements, and reads its other sentences, against the event log
+ * and the stores of a second simulator. It uses no trace. Whatever it does not know fails.
  */
 
 import { expect } from 'vitest';
 import { Sim } from '../../../pkg/dynamo_playground.js';
 import { FrameHead } from '../../../pkg/frame.js';
 import type { Holder, LogEvent } from '../../engine/types';
+import { type StepStatement, type StepTable, stepText } from '../../narrator/steps';
 import { plainText } from '../../state/node-marks';
+import { REQUEST_NOUNS } from '../../state/request-names';
 import type { Entry } from '../../state/shop/scenario';
 import { Claims, nameOf, nodesIn, valuesIn, valuesOf } from './claims.test-support';
 import type { Story } from './story';
 import { textOf } from './test-support';
+
+type StepCheck = (statement: StepStatement) => boolean;
 
 const NODES = '((?:[A-N](?:, | and )?)+)';
 /** More than a request timeout. The log is read in pieces until it covers this. */
@@ -20,7 +24,7 @@ const PIECE = 1000;
 
 /** Sentences that state a rule or a verdict. The outcome of the example is checked separately. */
 const RULES =
-  /^(Follow the same|The paper lets|The sloppy quorum saved|The hints? still matter|The replay found no|So Dynamo keeps|The write was ack|Repair can only|Last write wins|The vector clocks wrongly|That acknowledged write|Neither writer saw|A shopper has merged|They stay until|The write is reported|The (earlier |later )?(write|shopper) (had|has not|did not)|[A-N] keeps the hint|[A-N] had not responded)/;
+  /^(Follow the same|The paper lets|The replay found no|So Dynamo keeps|The write was ack|Repair can only|Last write wins|The vector clocks wrongly|That acknowledged write|Neither writer saw|A shopper has merged|They stay until|The (earlier |later )?(write|shopper) (had|has not|did not)|[A-N] keeps the hint|[A-N] had not responded)/;
 
 /** What a node logs when each mechanism reaches it. */
 const ARRIVALS: Record<string, (to: string, from: string) => string> = {
@@ -44,8 +48,6 @@ export class Oracle {
   /** The time of the latest step before the one at `#at`. */
   #previous_ms = 0;
   #events: LogEvent[] | undefined;
-  /** The node that the step's previous sentence was about. */
-  #subject = '';
   /** The nodes that the story's sentences have named so far. */
   #involved: string[] = [];
 
@@ -79,8 +81,15 @@ export class Oracle {
       if (at_ms !== this.#at) [this.#at, this.#events] = [at_ms, undefined];
       this.sim.seek(at_ms);
       claims.checkPicture(step);
+      for (const statement of step.statements ?? []) {
+        this.sim.seek(at_ms);
+        const isTrue = (this.#stepChecks[statement.is] as StepCheck | undefined)?.(statement);
+        expect(isTrue, `${JSON.stringify(statement)} at ${at_ms}\n\n${textOf(story)}`).toBe(true);
+      }
+      const stated = plainText(stepText(step.statements ?? []));
+      this.#involved.push(...nodesIn(stated));
       const sentences = step.reality ? [] : text.split(/(?<=[.?]) /);
-      for (const sentence of sentences.filter((one) => !RULES.test(one))) {
+      for (const sentence of sentences.filter((one) => !RULES.test(one) && !stated.includes(one))) {
         this.sim.seek(at_ms);
         const verdicts = [...this.#checks, ...claims.checks].flatMap(([pattern, check]) => {
           const match = new RegExp(pattern.replaceAll('@', NODES)).exec(sentence);
@@ -135,7 +144,7 @@ export class Oracle {
       : this.#has(`^${node} coordinates|sends ${node} a write`);
 
   /** Checks an answer against what the node stored when the read reached it. */
-  #hasAnswered(node: string, answer = ''): boolean {
+  #hasAnswered(node: string, values: (string | null)[]): boolean {
     const [{ op, node: via } = {} as LogEvent] = this.#logged('^The read of', true);
     const reached = this.#recent.find(
       (it) => it.op === op && it.key && it.kind === 'deliver' && nameOf(it.peer) === node,
@@ -149,9 +158,9 @@ export class Oracle {
       if (!event) return false;
       this.sim.seek(event.at_ms - 1e-6);
       const stored = valuesOf(this.#holders(node));
-      return answer === '“not found”'
-        ? stored.length === 0
-        : stored.length > 0 && valuesIn(answer).every((it) => stored.includes(it));
+      return values.length > 0
+        ? values.every((it) => stored.includes(it ?? undefined))
+        : stored.length === 0;
     });
   }
 
@@ -234,6 +243,77 @@ export class Oracle {
     );
   }
 
+  /** Returns the key's replicas by the ring's preference list. */
+  get #replicas(): string[] {
+    const { n } = this.sim.ring();
+    const walk = this.sim.key(this.#key).walk.filter(({ place = n + 1 }) => place <= n);
+    return walk.map(({ node }) => nameOf(node)).sort();
+  }
+
+  /** During a transfer, the preference list has the future replicas. */
+  #areReplicas = (nodes: string[]): boolean =>
+    this.sim.health().outstanding.moving > 0 || `${this.#replicas}` === `${nodes}`;
+
+  #wasAsked = (node: string): boolean => this.#has(`sends ${node} a `);
+
+  /** `tests/screen/shop.test.mjs` checks the kinds that only real nodes have. */
+  readonly #stepChecks: Partial<StepTable<boolean>> = {
+    'step-reads': ({ via }) => this.#has(via ? `reads \\S+ via ${via}` : 'reads '),
+    'step-adds': ({ item, cart }) =>
+      cart.endsWith(item) && this.#has(`writes "${cart}".*context of its read`),
+    'step-checks-out': () => this.#has('writes to '),
+    'step-replicas': ({ nodes }) => this.#areReplicas(nodes),
+    'step-arrived': ({ kind, node, zone }) =>
+      this.#has(`${REQUEST_NOUNS[kind]}s .* via ${node}`) &&
+      (!zone || this.sim.ring().nodes.some((it) => it.name === node && it.zone === zone)),
+    'step-forwarded': ({ from, to, retry }) =>
+      [...to, ...(retry?.silent ?? [])].every((it) =>
+        this.#has(`^${from} sends ${it} a forwarded`),
+      ),
+    'step-suspects': ({ node, suspected }) =>
+      suspected.every((one) => this.sim.state().nodes[node]?.suspects?.includes(one)),
+    'step-sent': ({ kind, from, to }) =>
+      to.every(({ node }) =>
+        node === from
+          ? this.#has(`^${from} coordinates`)
+          : this.#has(`^${from} sends ${node} a ${REQUEST_NOUNS[kind]}`, true),
+      ),
+    'step-hint': ({ node, hintFor }) => this.#hasStored(node, hintFor),
+    'step-stored': ({ copies }) => copies.every((it) => this.#hasStored(it.node, it.hintFor)),
+    'step-answered': ({ answers }) => answers.every((it) => this.#hasAnswered(it.node, it.values)),
+    'step-read': ({ need }) => this.sim.ring().r === need && this.#has('^The read of', true),
+    'step-succeeded': ({ responders, request: { need } }) =>
+      responders.length === need && this.#has(`succeeded.*W = ${need}`, true),
+    'step-silent': ({ nodes }) => nodes.every(this.#wasAsked),
+    'step-empty': ({ nodes }) => !nodes.every(this.#isDown),
+    'step-unreached': ({ nodes }) => {
+      const [write, another] = this.#logged('^A client writes');
+      const arrivals = this.#recent.filter(
+        (it) => it.op === write?.op && it.kind === 'deliver' && /a write to/.test(it.text),
+      );
+      return another !== undefined || arrivals.every(({ peer }) => !nodes.includes(nameOf(peer)));
+    },
+    'step-failed': ({ kind, error }) =>
+      this.#has(`^The ${REQUEST_NOUNS[kind]} .*: ${error.slice(0, 12)}`, true),
+    'step-unanswered': ({ kind, via, isDown }) =>
+      this.#has(
+        `^The ${REQUEST_NOUNS[kind]} .*: ${isDown ? `node ${via} is down` : `${via} did not re`}`,
+        true,
+      ),
+    'step-not-undone': () => true,
+    'step-few-copies': ({ copies, n }) => copies < n && n === this.sim.ring().n,
+    'step-fallbacks': ({ absent, areDown, holders, isSloppy }) =>
+      holders.every((node) => absent.some((owner) => this.#hasStored(node, owner))) &&
+      (!areDown || absent.every(this.#isDown)) &&
+      isSloppy === (this.sim.ring().quorum === 'sloppy'),
+    'step-strict-accepts': ({ acknowledged }) => acknowledged >= this.sim.ring().w,
+    'step-strict-refuses': ({ need, reachable }) => {
+      const { w, cuts } = this.sim.ring();
+      const up = this.#replicas.filter((node) => !this.#isDown(node));
+      return need === w && reachable < w && (cuts.length > 0 || up.length < w);
+    },
+  };
+
   /** `@` stands for a list of nodes. */
   readonly #checks: [string, (...parts: string[]) => boolean][] = [
     ['^What if (.) returns', (node = '') => !this.#isDown(node)],
@@ -306,118 +386,16 @@ export class Oracle {
       (all = '') => all.split('; ').every((one) => this.#isCause(one)),
     ],
     [
-      'shopper reads \\S+(?: through (.))?\\.$',
-      (via) => this.#has(`reads \\S+${via ? ` via ${via}` : ''}`),
-    ],
-    [
-      'shopper adds (\\w+)(.*)',
-      (item, rest) => this.#has(`writes "${valuesIn(rest)[0] ?? item}".*context of its read`),
-    ],
-    ['shopper checks out', () => this.#has('writes to ')],
-    [
       'shopper has saved (.*) in',
       (value) => valuesOf(this.#holders()).includes(valuesIn(value)[0]),
-    ],
-    [
-      '^The (read|write) arrives at (.) in (\\w+)\\.$',
-      (what, via, zone) =>
-        this.#has(`${what}s .* via ${via}`) &&
-        this.sim.ring().nodes.some((it) => it.name === via && it.zone === zone),
-    ],
-    [
-      '(.) (?:receives|for) the (read|write)\\.$',
-      (via, what) => this.#has(`${what}s .* via ${via}`),
     ],
     [
       '^@ ha\\w+ caught up by',
       (nodes) => nodesIn(nodes).every((node) => this.#holders(node).length > 0),
     ],
     [
-      'replicas? (?:of \\S+ )?(?:are|is) @\\.$',
-      (nodes) => {
-        // During a transfer, the preference list has the future replicas.
-        if (this.sim.health().outstanding.moving > 0) return true;
-        const { n } = this.sim.ring();
-        const walk = this.sim.key(this.#key).walk.filter(({ place = n + 1 }) => place <= n);
-        return `${walk.map(({ node }) => nameOf(node)).sort()}` === `${nodesIn(nodes)}`;
-      },
-    ],
-    [
-      '^(.) forwards the write to @',
-      (from, nodes) => nodesIn(nodes).every((to) => this.#has(`^${from} sends ${to} a forwarded`)),
-    ],
-    [
-      '^(.) suspects that @ ha',
-      (node = '', whom) => {
-        this.#subject = node;
-        return nodesIn(whom).every((one) => this.sim.state().nodes[node]?.suspects?.includes(one));
-      },
-    ],
-    [
-      '^(?:After .*?s, )?(It|.) (?:.*(?:it|and) )?(asks|sends the write to) (.*)',
-      (node, verb, whom) =>
-        nodesIn(whom).every((one) =>
-          this.#has(
-            `^${node === 'It' ? this.#subject : node} sends ${one} a ${verb === 'asks' ? 'read' : 'write'}`,
-            true,
-          ),
-        ),
-    ],
-    [
-      '^(?:After .*?s, )?(It|.) .*(?:checks its own store|keeps a copy)',
-      (node) => this.#has(`^${node === 'It' ? this.#subject : node} coordinates`),
-    ],
-    [
-      '^(.* answers? with .*)\\.$',
-      (all = '') =>
-        all.split(/, and (?=[A-N])/).every((clause) => {
-          const [nodes, answer] = clause.split(/ answers? with /);
-          return nodesIn(nodes).every((node) => this.#hasAnswered(node, answer));
-        }),
-    ],
-    [
-      '^That is enough \\(R = (\\d)',
-      (r) => this.sim.ring().r === Number(r) && this.#has('^The read of', true),
-    ],
-    [
-      '^@ ha\\w+ acknowledged .*W = (\\d)',
-      (nodes, w) => nodesIn(nodes).length === Number(w) && this.#has(`succeeded.*W = ${w}`, true),
-    ],
-    [
-      '^(.*) stores? this version',
-      (all = '') =>
-        [...all.matchAll(/([A-N])(?: \(as a hint for (.)\))?/g)].every(([, node = '', target]) =>
-          this.#hasStored(node, target),
-        ),
-    ],
-    ['^(.) stores a hinted .* reach (.)', (node = '', target) => this.#hasStored(node, target)],
-    [
-      '^The write does not reach @',
-      (nodes) => {
-        const { op } = this.#logged('^A client writes').at(-1) ?? {};
-        const arrivals = this.#recent.filter(
-          (it) => it.op === op && it.kind === 'deliver' && /a write to/.test(it.text),
-        );
-        return (
-          this.#logged('^A client writes').length > 1 ||
-          arrivals.every(({ peer }) => !nodesIn(nodes).includes(nameOf(peer)))
-        );
-      },
-    ],
-    [
-      '^@ (?:do|does|has|have) not (?:respond|answered)',
-      (nodes) => nodesIn(nodes).every((node) => this.#has(`sends ${node} a `)),
-    ],
-    ['^@ finds? nothing, which does not count', (nodes) => !nodesIn(nodes).every(this.#isDown)],
-    [
       '^@ ha\\w+ received it only',
       (nodes) => nodesIn(nodes).every((node) => this.#holders(node).length > 0),
-    ],
-    [
-      '^The (read|write) fails .*: (.{12})',
-      (kind, reason = '') =>
-        this.#has(`^The ${kind} .*: ${reason}`, true) ||
-        (reason.includes(' never got') && this.#has(`^The ${kind} .*: ${reason[0]} did not`, true)),
     ],
     [
       '^This quorum does not count.* (read|write) needed (\\w+) of @',
@@ -444,6 +422,8 @@ export class Oracle {
       '^(?:This read is stale|Now|That leaves|This version)(.*?) ((?:on|in) .*)',
       (version, places) => this.#isOn(version, places),
     ],
+    ['^The replicas? of \\S+ (?:are|is) @', (nodes) => this.#areReplicas(nodesIn(nodes))],
+    ['^@ ha\\w+ not answered yet', (nodes) => nodesIn(nodes).every(this.#wasAsked)],
     ['^@ (?:is|are) down', (nodes) => nodesIn(nodes).every(this.#isDown)],
     [
       '^@ lacks? it',
@@ -497,10 +477,6 @@ export class Oracle {
         this.sim
           .healthReport()
           .discarded.some(({ key, value }) => key === this.#key && value === valuesIn(lost)[0]),
-    ],
-    [
-      '^The write has only (\\d) .* N = (\\d)',
-      (copies, n) => Number(copies) < Number(n) && Number(n) === this.sim.ring().n,
     ],
   ];
 }

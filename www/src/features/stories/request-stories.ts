@@ -1,21 +1,15 @@
 /** The story of a request, for each outcome that it can have. */
 
 import type { TracedRequest } from '../../engine/types';
+import { hasResponded } from '../../narrator/steps-of-request';
 import { groupsOf } from '../../state/groups';
 import { count, duration, shortened } from '../../state/text';
 import { blocking } from './actions';
 import { ofBacklog, ofDelay, ofFailure, ofMiss, ofOutage } from './causes';
 import { comparisonOf, whyConcurrent } from './clocks';
 import { distinct, endOf, type Facts } from './facts';
-import {
-  complicationsOf,
-  fallbacksOf,
-  quorumPicture,
-  roleOfHints,
-  verdictOn,
-  whyNoOverlap,
-} from './quorums';
-import { hasResponded, pictureOf, readSummary, requestSteps, writeSummary } from './request-steps';
+import { complicationsOf, fallbacksOf, quorumPicture, whyNoOverlap } from './quorums';
+import { narratorOf, pictureOf, readSummary, requestSteps, writeSummary } from './request-steps';
 import { type Step, type Story, step } from './story';
 import { REASONS } from './strips';
 import {
@@ -27,7 +21,7 @@ import {
   versionSteps,
   whereabouts,
 } from './version-steps';
-import { agree, list, sentences, wordsOf } from './words';
+import { list, sentences, wordsOf } from './words';
 
 /** Outweighs all other complications of an example. */
 const ALIKE = 100;
@@ -279,22 +273,16 @@ export function returnedItem(facts: Facts, read: TracedRequest): Story {
 
 /** Follows a write until its coordinator has given up on the silent nodes. */
 export function followedWrite(facts: Facts, write: TracedRequest): Story {
+  const { n, isSloppy } = facts.moment;
+  const narrator = narratorOf(facts, write);
   const steps = requestSteps(facts, write, Infinity);
-  const stored = write.calls.filter(({ answered_ms }) => answered_ms !== null);
-  const at_ms = Math.max(
-    ...steps.map((one) => one.at_ms),
-    ...stored.map((one) => one.answered_ms ?? 0),
-  );
-  if (stored.length > 0 && stored.length < facts.moment.n) {
-    const text = `The write has only ${stored.length} ${agree(stored, 'copy', 'copies')}, although N = ${facts.moment.n}.`;
-    steps.push(step(at_ms, text, pictureOf(facts, write, at_ms)));
-  }
-  const role = roleOfHints(facts, write);
-  const { quorums } = quorumPicture(facts, write);
-  for (const text of [role, verdictOn(facts, write)].filter(Boolean))
-    steps.push(
-      step(at_ms, text, { ...pictureOf(facts, write, at_ms), quorum: undefined, quorums }),
-    );
-  const complications = complicationsOf(facts, write) + Number(facts.moment.isSloppy && !role);
+  const stored = narrator.answeredBy().map(({ answered_ms }) => answered_ms ?? 0);
+  const at_ms = Math.max(...steps.map((one) => one.at_ms), ...stored);
+  if (stored.length > 0 && stored.length < n)
+    steps.push(narrator.step(at_ms, [{ is: 'step-few-copies', copies: stored.length, n }]));
+  const lesson = narrator.lessonOfHints(write.outcome === 'current');
+  const picture = { quorum: undefined, quorums: quorumPicture(facts, write).quorums };
+  steps.push(...lesson.map((statements) => narrator.step(at_ms, statements, picture)));
+  const complications = complicationsOf(facts, write) + Number(isSloppy && lesson.length === 0);
   return { title: 'One write', key: facts.trace.key, steps, complications };
 }

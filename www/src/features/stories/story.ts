@@ -2,6 +2,7 @@
 
 import type { Claim } from '../../account/claims';
 import type { HealthReport, RunSettings } from '../../engine/types';
+import type { StepStatement } from '../../narrator/steps';
 import type { App } from '../../state/app';
 import type { ScriptEntry } from '../../state/content/format';
 import { isShop } from '../../state/shop/scenario';
@@ -26,6 +27,8 @@ export interface Step {
   at_ms: number;
   /** Its nodes are marked. */
   text: string;
+  /** What the text says about a request, as data. The parts of a divided step share it. */
+  statements?: StepStatement[];
   spotlight: Spotlight;
   comparison?: Comparison;
   /** The request that it pictures. */

@@ -138,7 +138,7 @@ function repetitionOf(facts: Facts, write: TracedRequest, by_ms: number): Accoun
       `${names(forward.from)} forwarded the write to ${names(forward.node)}, and tried again before it had the result.`,
     `So ${names(...found.coordinators)} made ${found.coordinators.length} versions of this one write.`,
   );
-  return { steps: [summary, { ...summary, text }], causes: ofDelay(facts, write) };
+  return { steps: [summary, { ...summary, text, statements: [] }], causes: ofDelay(facts, write) };
 }
 
 /** Tells why neither of two versions descends from the other. */

@@ -1,15 +1,15 @@
 /** The phrases that all stories share: lists of nodes, the contents of carts, and causes. */
 
 import { listed } from '../../../shared/prose.ts';
-import type { TracedRequest } from '../../engine/types';
+import { type Contents, contentsText } from '../../narrator/steps';
 import { FAULTS, type FaultKind, isFault, type Phrase } from '../../state/faults';
 import { groupsOf } from '../../state/groups';
 import { markNode } from '../../state/node-marks';
 import { isShopCart } from '../../state/shop/scenario';
-import { cartText, shortened } from '../../state/text';
+import { shortened } from '../../state/text';
 import { elapsed } from '../../ui/shop/health-words';
 import type { Cause, CauseKind } from './actions';
-import { distinct, type Facts, itemsIn } from './facts';
+import { distinct, type Facts } from './facts';
 import type { Moment } from './story';
 
 const NAMES_MAX = 12;
@@ -36,6 +36,7 @@ export const namesOf = ({ names }: Moment, nodes: readonly number[]): string =>
 
 export interface Words {
   key: string;
+  isCart: boolean;
   /** "cart" or "key". */
   noun: string;
   /** "shopper" or "client". */
@@ -43,10 +44,9 @@ export interface Words {
   names(...nodes: number[]): string;
   /** Returns the nodes, followed by the form of a verb that agrees with them. */
   subject(nodes: readonly number[], one: string, many: string): string;
+  contentsOf(versions: readonly number[]): Contents;
   contents(versions: readonly number[]): string;
   versionName(version: number): string;
-  /** Returns who sends a request and what for, as a clause. */
-  request(request: TracedRequest): string;
 }
 
 export function wordsOf(facts: Facts): Words {
@@ -54,39 +54,21 @@ export function wordsOf(facts: Facts): Words {
   const key = shortened(moment.keyName(trace.key));
   const isCart = moment.isShop && isShopCart(trace.key);
   const [noun, person] = isCart ? ['cart', 'shopper'] : ['key', 'client'];
-  const quoted = (value: string | null = null): string => {
-    if (value === null) return 'a tombstone';
-    if (value === '') return isCart ? 'an empty cart' : 'an empty value';
-    return `“${shortened(isCart ? cartText(value) : value, 50)}”`;
-  };
-  const purpose = (request: TracedRequest): string => {
-    if (request.is_read) return `reads ${key}`;
-    if (request.value === null) return `deletes ${key}`;
-    if (!moment.isShop || request.name !== null) return `writes ${quoted(request.value)} to ${key}`;
-    const [added, ...others] = itemsIn(request.value).reverse();
-    if (added)
-      return `adds ${shortened(added)} to ${key}${others.length ? `, making it ${quoted(request.value)}` : ''}`;
-    const bought = facts
-      .itemsOf(facts.sourceOf(request)?.versions ?? [])
-      .map((it) => shortened(it));
-    return `checks out${bought.length ? ` with ${list(bought)}` : ''}, which empties ${key}`;
-  };
+  const contentsOf = (versions: readonly number[]): Contents => ({
+    values: versions.map((version) => trace.versions[version]?.value ?? null),
+    isCart,
+  });
   return {
-    ...{ key, noun, person },
+    ...{ key, isCart, noun, person, contentsOf },
     names: (...nodes) => namesOf(moment, nodes),
     subject: (nodes, one, many) => `${namesOf(moment, nodes)} ${agree(nodes, one, many)}`,
-    contents(versions) {
-      const values = versions.map((version) => quoted(trace.versions[version]?.value));
-      if (values.length > 3) return `${values.length} siblings`;
-      return values.length > 1 ? `the siblings ${list(values)}` : (values[0] ?? '“not found”');
-    },
+    contents: (versions) => contentsText(contentsOf(versions)),
     versionName(version) {
       const value = trace.versions[version]?.value;
       return value
-        ? `the version with ${quoted(value)}`
+        ? `the version with ${contentsText(contentsOf([version]))}`
         : `the ${value === '' ? 'empty version' : 'tombstone'}`;
     },
-    request: (request) => `${request.client ?? `A ${person}`} ${purpose(request)}`,
   };
 }
 

@@ -1,20 +1,16 @@
 /** Follow one write: chooses a recorded write, and holds the step of it that is shown. */
 
-import type { KeyReport, RecordedWrite, Ring } from '../../engine/types';
-import { type Member, partitionOf } from './members';
+import type { RecordedWrite } from '../../engine/types';
+import { partitionOf } from './members';
 import type { ObservedRing } from './observed-ring';
-import { tellWrite, type WriteStep } from './write-story';
+import { type Recording, tellWrite, type WriteStep } from './write-story';
 
 const SEARCH_MS = 5_000;
 const AGAIN_MS = 200;
 const NONE_FOUND =
   'No write was recorded whole in the last few seconds. Try again while writes succeed.';
 
-export interface FollowedWrite {
-  write: RecordedWrite;
-  ring: Ring;
-  members: readonly Member[];
-  placement: KeyReport;
+export interface FollowedWrite extends Recording {
   steps: WriteStep[];
   /** The index of the step that is shown. */
   at: number;
@@ -65,9 +61,9 @@ export class Follower {
       const placement = await ring.placementOf(write.key);
       if (search !== this.#search || !reports || !view) return;
       const hasHandoff = ring.situation?.hasHandoff ?? false;
-      const setting = { ring: view.ring, members, placement };
-      const steps = tellWrite(write, { ...setting, hasHandoff, observer: reports.observer });
-      this.story = { ...setting, write, steps, at: 0 };
+      const { observer } = reports;
+      const recording = { write, ring: view.ring, members, placement, hasHandoff, observer };
+      this.story = { ...recording, steps: tellWrite(recording), at: 0 };
     } catch (error) {
       if (search === this.#search) throw error;
     } finally {
