@@ -19,7 +19,8 @@ const FAULTS = {
   'an outage': () => EAST.map((node) => kill(node)),
   'a cut': () => [EAST_CUT_OFF],
   'a lost disk': () => [kill('E', 'lose')],
-  'a lost cart': async (ring) => (await ring.replicasOf(0)).map((node) => kill(node, 'lose')),
+  'a lost cart': async (ring) =>
+    (await ring.replicasOf('cart-0')).map((node) => kill(node, 'lose')),
   'a join': () => [{ join: { name: 'M', zone: 'West', tokens: [45] } }],
   'a removal': () => [{ leave: { node: 'E' } }],
 };

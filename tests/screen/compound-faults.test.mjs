@@ -88,7 +88,7 @@ class Visitor {
     this.#note(command);
     const { put } = command;
     await this.run(() =>
-      put ? this.shop.keyForm.client.send('put', put, 'red') : this.shop.act([command]),
+      put ? this.page.keyForm.client.send('put', put, 'red') : this.shop.act([command]),
     );
     this.#issued = undefined;
     if (ms > 0) await this.wait(ms);

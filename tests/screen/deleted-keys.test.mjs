@@ -1,7 +1,6 @@
 // What the live page shows and writes for keys that are deleted, missing or out of reach.
 
 import { beforeAll, expect, test } from 'vitest';
-import { liveKeyRing } from '../../www/src/features/live/key-ring';
 import { perform } from '../../www/src/features/live/narration';
 import { summaryOf } from '../../www/src/live/observing/node-summary';
 import { plainText } from '../../www/src/state/node-marks';
@@ -18,23 +17,22 @@ const RING = { seed: 0, hosts: 'worker', settings: settingsOf(0) };
 
 /** Returns a form's client, and a function that sends through it and returns the error, if any. */
 function formOf(one) {
-  const keyRing = liveKeyRing(one.ring, one.commands);
-  const client = new KeyClient(keyRing);
+  const client = new KeyClient(one.port);
   const send = async (...request) => {
     let error;
     await one.run('send', () => client.send(...request).catch(({ message }) => (error = message)));
     await one.world.scheduler.pass(6_000);
     return error;
   };
-  return { keyRing, client, send };
+  return { client, send };
 }
 
 const summaries = ({ ring }) => ring.members.map((it) => summaryOf(it, CART, ring.reports));
 
 test('a tombstone beside a value is no sibling, and no read lacks it', () =>
   withVisit(RING, async (one) => {
-    const { keyRing, client, send } = formOf(one);
-    const account = () => plainText(ownKeyAccount(CART, keyRing.facts()));
+    const { client, send } = formOf(one);
+    const account = () => plainText(ownKeyAccount(one.port, CART));
     await send('put', CART, 'milk');
     client.chosenName = 'Bob';
     await send('put', CART, 'tea');
@@ -69,13 +67,13 @@ test('a delete of a key that is not found writes nothing', () =>
 test('without a replica, a visitor’s get and delete fail, but Ann can read her cart', () =>
   withVisit(RING, async (one) => {
     const { ring, commands, world } = one;
-    const { keyRing, client, send } = formOf(one);
+    const { client, send } = formOf(one);
     for (const name of one.truth().replicas)
       await one.run('kill', () => commands.fault(name, 'kill'));
     await world.scheduler.pass(20_000);
     await send('get', CART);
     expect(resultText(client.requests[0], [], 'dotted')).toMatch(/^The request failed: .*replica/);
-    expect(plainText(ownKeyAccount(CART, keyRing.facts()))).not.toMatch(/returned nothing|repeat/);
+    expect(plainText(ownKeyAccount(one.port, CART))).not.toMatch(/returned nothing|repeat/);
     expect(await send('delete', CART)).toMatch(/could not be read first/);
     expect(client.requests.map(({ kind }) => kind)).toEqual(['get', 'get']);
 

@@ -5,7 +5,7 @@ import { flawsOf } from '../../www/src/features/gossip/claims.test-support';
 import { Player } from '../../www/src/features/gossip/player';
 import { GossipScreen } from '../../www/src/features/gossip/screen';
 import { sentenceOf } from '../../www/src/features/gossip/words';
-import { gossipControls, killSilently } from '../../www/src/features/live/gossip-controls';
+import { killSilently } from '../../www/src/features/live/silent-failure';
 import { SILENT_FAILURE } from '../../www/src/features/shop/silent-failure';
 import { KILL } from '../../www/src/features/shop/tasks';
 import { messagesIn } from '../stack/network.mjs';
@@ -108,13 +108,12 @@ function judge(one, player, delivered, errors = []) {
 
 /** Connects the shop to the picture as the page does. */
 async function openShop(one) {
-  const { ring, shop, gossip } = one;
-  const controls = { ...gossipControls(ring, shop), nodeActions: () => [], exit() {} };
-  const screen = new GossipScreen(ring, gossip, controls);
+  const { ring, shop, page } = one;
+  const screen = new GossipScreen(shop, { nodeActions: () => [], exit() {} });
   const open = (topic) => screen.open(topic);
-  shop.can.expectKill = (node) => screen.topic || gossip.expectKill(node);
-  shop.can.pictures = () => ({
-    silentFailure: (node) => killSilently(ring, shop, node, open),
+  page.isCovered = () => screen.topic !== null;
+  page.pictures = () => ({
+    silentFailure: (node) => killSilently(shop, node, open),
     findings: screen.detection,
   });
   const delivered = tap(one);

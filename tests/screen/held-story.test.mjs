@@ -2,7 +2,6 @@
 
 import { beforeAll, expect, test } from 'vitest';
 import { accountOf } from '../../www/src/account/account';
-import { HoldControls } from '../../www/src/features/live/hold-controls';
 import { afterRecording } from '../../www/src/features/live/recording-words';
 import { whatIfOffer } from '../../www/src/features/live/what-if';
 import { replicaLabels } from '../../www/src/ui/ring/labels';
@@ -270,7 +269,7 @@ test('a handoff is labelled as a recording from its start, and a kill during it 
     await fault(one, 'C', 'restart');
     const isReported = () => ring.member('C').observed.key.copies.length > 0;
     expect(await world.scheduler.until(isReported, 30_000, 10)).toBe(true);
-    expect(new HoldControls(ring, () => true).note).toBe('A recording');
+    expect(one.port.clock.note).toBe('A recording');
     await fault(one, 'D');
     await world.scheduler.pass(500);
     const sentence = afterRecording(ring, caption(one));

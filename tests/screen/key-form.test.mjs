@@ -4,8 +4,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { beforeAll, describe, expect, test, vi } from 'vitest';
 import { Rng } from '../../www/shared/rng';
-import { liveKeyRing } from '../../www/src/features/live/key-ring';
-import { simulatedKeyRing } from '../../www/src/shell/simulated-keys';
+import { simulatedPort } from '../../www/src/ports/simulated/port';
 import { openApp } from '../../www/src/state/test-engine';
 import { visible } from '../../www/src/ui/invisible';
 import { KeyForm } from '../../www/src/ui/key-form/key-form';
@@ -57,9 +56,10 @@ const RINGS = {
       until_ms: 3_600_000,
     });
     await app.playback.pause();
-    const ring = simulatedKeyRing(app);
+    const ring = simulatedPort(app);
     const sending = [];
-    const send = (request) => sending[sending.push(ring.send(request)) - 1];
+    const send = ring.send.bind(ring);
+    ring.send = (request) => sending[sending.push(send(request)) - 1];
     const run = async (act) => {
       await act();
       // The form's own steps between two requests take no time.
@@ -70,7 +70,7 @@ const RINGS = {
       await app.playback.seek(app.run.frame.now + 200);
     };
     await visit({
-      form: new KeyForm({ ...ring, send }),
+      form: new KeyForm(ring),
       others: [...TEXTS, 'a\r\nb'],
       run,
       put: (key, value, metadata) => app.actions.command({ put: { key, value, metadata } }),
@@ -79,8 +79,8 @@ const RINGS = {
   },
   real: (visit) =>
     withVisit({ seed: 0, size: 3, hosts: 'process', settings: settingsOf(0) }, (one) => {
-      const { ring, commands, world } = one;
-      const keysAddress = () => 'http://localhost/rings/swarm/keys';
+      const { port, world } = one;
+      vi.spyOn(port, 'keysAddress', 'get').mockReturnValue('http://localhost/rings/swarm/keys');
       const put = (key, value, metadata) => {
         const bytes = isText(value) ? Buffer.from(value) : Buffer.from(value.base64, 'base64');
         const how = { context: '', r: 0, w: 0, timeoutMs: 0 };
@@ -89,7 +89,7 @@ const RINGS = {
         );
       };
       return visit({
-        form: new KeyForm({ ...liveKeyRing(ring, commands), keysAddress }),
+        form: new KeyForm(port),
         others: [
           ...TEXTS,
           'a\r\nb',
@@ -114,7 +114,7 @@ class Visitor {
   #typed = { Key: '', Value: '' };
   /** The value and the metadata that were last put or filled in. A get may replace only these. */
   #settled = { value: '', pairs: [] };
-  /** `Value`, and rows such as `Metadata 1`, while they hold what a get has filled in. */
+  /** `Value` while it holds what a get has filled in, and rows such as `Metadata 1` also after a put. */
   #filled = new Set();
   /** The kinds of writes and refusals that have occurred. */
   exercised = new Set();
@@ -191,7 +191,10 @@ class Visitor {
   /** A get may fill a field only with the one stored version, and never over what was typed. */
   #expectGet() {
     this.#expectRead();
-    const { stored } = this.record;
+    this.#expectFill(this.record.stored);
+  }
+
+  #expectFill(stored) {
     const shown = this.#shown;
     const [before, after] = [this.#typed, shown].map(contentOf);
     for (const part of ['value', 'pairs']) {
@@ -237,6 +240,7 @@ class Visitor {
     expect(before.includes('drops the metadata')).toBe(isDropping);
     if (isDropping) this.exercised.add('warning');
     this.#settled = { value, pairs };
+    for (const row of [1, 2, 3, 4]) this.#filled.add(`Metadata ${row}`);
     this.#expectWrite(kind, { value, metadata });
   }
 
@@ -284,6 +288,7 @@ class Visitor {
     expect(Boolean(original)).toBe(!versions[index].deleted);
     await this.click(`Keep sibling ${index + 1}`);
     this.#expectWrite('keep', original);
+    if (original) this.#expectAdopted(original.value);
   }
 
   async propose() {
@@ -314,6 +319,15 @@ class Visitor {
       return [[name, values.find((it) => (visible(it) || 'empty') === label)]];
     });
     this.#expectWrite('merge', { value, metadata: Object.fromEntries(pairs) });
+    this.#expectAdopted(value);
+  }
+
+  /** The next put goes on from the version that has replaced the siblings. */
+  #expectAdopted(value) {
+    this.#typed.Value = value;
+    this.#filled.delete('Value');
+    expect(this.#shown.Value).toBe(value);
+    this.#expectFill(this.record.seen);
   }
 
   async otherClientPuts(rng) {
@@ -519,26 +533,23 @@ test('a binary value has its length, or else the command that saves all of it', 
     expect(await textAfterGet(5_000)).toMatch(/the first 4,096 bytes.*curl .*-o value.bin .*k5000/);
   }));
 
-test('a merge stays open with its edits if its put fails, and ends with the run', async () => {
-  const get = { id: 'g', kind: 'get', key: 'k', outcome: 'ok', client: 'Browser' };
-  const requests = [
-    { ...get, versions: ['a', 'b'].map((value) => ({ value, clock: { [value]: 1 } })) },
-  ];
-  const form = new KeyForm({
-    ...{ requests: () => requests, nodes: () => [], situation: () => null, versioning: () => '' },
-    ...{ show() {}, placement() {}, changed() {} },
-    send: (request) => requests.unshift({ ...request, outcome: 'timeout', versions: [] }),
-  });
-  const run = (act) => new Promise((resolve) => setImmediate(resolve, act()));
-  const visitor = new Visitor({ form, run });
-  form.proposeMerge(requests[0]);
-  visitor.type('Merged value', 'edited');
-  // The merge replaces the siblings that it shows, although Bob has not read them.
-  form.client.chosenName = 'Bob';
-  await visitor.click('Put the merge');
-  expect(requests[0]).toMatchObject({ value: 'edited', context: 'g' });
-  expect(visitor.screen.text).toContain('The request timed out');
-  expect(visitor.control('Merged value')['.value']).toBe('edited');
-  form.reset();
-  expect(visitor.control('Merged value')).toBeUndefined();
-});
+test('a merge stays open with its edits if its put fails, and ends with the run', () =>
+  RINGS.simulated(async (ring) => {
+    const { form } = ring;
+    const visitor = new Visitor(ring);
+    for (const value of 'ab') await ring.run(() => ring.put('k', value, {}));
+    visitor.type('Key', 'k');
+    await visitor.click('Get');
+    const [get] = form.client.requests;
+    await visitor.click('Merge them…');
+    visitor.type('Merged value', 'edited');
+    await ring.run(() => form.ring.act([...'AB'].map((node) => ({ crash: { node } }))));
+    // The merge replaces the siblings that it shows, although Bob has not read them.
+    form.client.chosenName = 'Bob';
+    await visitor.click('Put the merge');
+    expect(form.client.requests[0]).toMatchObject({ value: 'edited', context: get.id });
+    expect(visitor.screen.text).toMatch(/The request (timed out|failed)/);
+    expect(visitor.control('Merged value')['.value']).toBe('edited');
+    form.reset();
+    expect(visitor.control('Merged value')).toBeUndefined();
+  }));

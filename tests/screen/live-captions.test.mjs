@@ -5,7 +5,6 @@ import { NoResponse } from '../../www/shared/observer/calls';
 import { Reports } from '../../www/src/engine/peer/reports';
 import { Guide } from '../../www/src/features/live/guide';
 import { isShared } from '../../www/src/features/live/header';
-import { liveKeyRing } from '../../www/src/features/live/key-ring';
 import { whatIfOffer } from '../../www/src/features/live/what-if';
 import { plainText } from '../../www/src/state/node-marks';
 import { ownKeyAccount } from '../../www/src/ui/key-form/key-account';
@@ -55,9 +54,7 @@ test.each(['cart', 'shop'])(
       await world.scheduler.pass(5_000);
       const screen = () =>
         kind === 'shop'
-          ? [shop.can.hosts.interruption()?.text, ...shop.repairs().map(({ label }) => label)].join(
-              ' ',
-            )
+          ? [one.hosts.interruption()?.text, ...shop.repairs().map(({ label }) => label)].join(' ')
           : footer().join(' ');
       await one.run('kill', () => commands.fault(name, 'kill'));
       await one.run('remove', () => void commands.remove(name));
@@ -92,7 +89,7 @@ test('the ring counts as shared for as long as another tab watches it', () =>
 
 test('the account of a visitor’s key calls all of the visitor’s requests theirs', () =>
   withVisit(RING, async (one) => {
-    const { ring, commands, form, world } = one;
+    const { ring, form, world } = one;
     await one.run('put', () => form.send('put', CART, 'tea'));
     await world.scheduler.pass(3_000);
     const call = ring.reports.call.bind(ring.reports);
@@ -105,6 +102,6 @@ test('the account of a visitor’s key calls all of the visitor’s requests the
     await world.scheduler.pass(5_000);
     await one.run('get', () => form.send('get', CART, ''));
     await world.scheduler.pass(5_000);
-    const account = plainText(ownKeyAccount(CART, liveKeyRing(ring, commands).facts()));
+    const account = plainText(ownKeyAccount(one.port, CART));
     expect(account).toMatch(/Your read .* your write/);
   }));

@@ -37,13 +37,13 @@ async function stopShoppers(one) {
 
 test('without shoppers, the sentence is a key’s account or a recovery’s verdict', () =>
   withShop(OBJECTS, async (one) => {
-    const { shop, panels, world } = one;
+    const { shop, page, panels, world } = one;
     await shown(one, /^No shoppers are running.*\[Start the shoppers/);
-    shop.keyForm.isOpen = true;
+    page.keyForm.isOpen = true;
     // As if the visitor had typed it.
-    vi.spyOn(shop.keyForm, 'key', 'get').mockReturnValue('mine');
+    vi.spyOn(page.keyForm, 'key', 'get').mockReturnValue('mine');
     await one.run('show the key', () => one.ring.show('mine'));
-    await one.run('put', () => shop.keyForm.client.send('put', 'mine', 'one'));
+    await one.run('put', () => page.keyForm.client.send('put', 'mine', 'one'));
     await world.scheduler.pass(6_000);
     const holders = world.machines.filter((it) =>
       fromJournal(it, (peer) => peer.state().keys.mine),
@@ -51,7 +51,7 @@ test('without shoppers, the sentence is a key’s account or a recovery’s verd
     expect(holders).toHaveLength(3);
     for (const { name } of holders)
       expect(panels.prompt().text).toMatch(new RegExp(`\\b${name}\\b`));
-    shop.keyForm.isOpen = false;
+    page.keyForm.isOpen = false;
     await one.run('show all', () => one.ring.show(''));
     await act(one, 3_000, kill('E'));
     await act(one, 0, restart('E'));

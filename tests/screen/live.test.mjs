@@ -102,7 +102,7 @@ test.each(['kill', 'lose-disk'])('a removal that waits for refills can go on (%s
     }
     await step('restart D', () => commands.restart('D'));
     expect(await statement()).toEqual({ is: 'removal-waits', node });
-    const { offer } = one.shop.can.hosts.interruption();
+    const { offer } = one.hosts.interruption();
     await (kind === 'kill' ? one.press() : step('the shop’s button', offer.act));
     expect(await world.scheduler.until(() => !one.truth().isMoving, 60_000, 1_000)).toBe(true);
   }),

@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { beforeAll, describe, expect, test } from 'vitest';
 import { ShopPanels } from '../../www/src/features/shop/panels';
-import { openedShop, QUIET_PAGE } from '../../www/src/features/shop/test-support';
+import { openedShop } from '../../www/src/features/shop/test-support';
 import { sentenceOf } from '../../www/src/features/shop/words';
 import { plainText } from '../../www/src/state/node-marks';
 import { EAST_CUT_OFF, kill, restart, traffic } from '../../www/src/state/shop.test-support';
@@ -19,9 +19,10 @@ const KEY = ' café <b> ';
 
 const RINGS = {
   async simulated(visit) {
-    const { app, ring, play } = await openedShop();
+    const { app, ring, page, play } = await openedShop();
     await visit({
       shop: ring,
+      page,
       view: app.run,
       pass: play,
       run: (act) => act(),
@@ -34,6 +35,7 @@ const RINGS = {
       const run = async (act) => expect(await one.run('act', act)).toBeUndefined();
       await visit({
         shop: one.shop,
+        page: one.page,
         view: one.ring.run,
         pass: (ms) => one.world.scheduler.pass(ms),
         run,
@@ -44,16 +46,16 @@ const RINGS = {
 
 describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
   test('a key is stored, gets siblings across a partition, and is never a cart', () =>
-    RINGS[kind](async ({ shop, view, pass, run }) => {
-      const { client, ring } = shop.keyForm;
+    RINGS[kind](async ({ shop, page, view, pass, run }) => {
+      const { client } = page.keyForm;
       const put = (...content) => run(() => client.send('put', KEY, ...content));
       const get = () => run(() => client.send('get', KEY)).then(() => client.requests[0].versions);
       const act = (ms, commands) => run(() => shop.act(commands)).then(() => pass(ms));
       await run(() => client.send('get', 'never written'));
       await put('', { é: '<i> ' });
       await pass(10_000);
-      const { hash, replicas } = ring.placement(KEY);
-      expect(hash).toBe(createHash('md5').update(KEY).digest('hex'));
+      const replicas = client.replicasOf(KEY);
+      expect(shop.viewOf(KEY).position).toBe(createHash('md5').update(KEY).digest('hex'));
       const drawn = focusOf(view, KEY).op.answers.map(({ node }) => node);
       expect(drawn.sort()).toEqual([...replicas].sort());
       expect(await get()).toMatchObject([{ value: '', metadata: { é: '<i> ' } }]);
@@ -83,9 +85,9 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
     }));
 
   test('while the form is open, the sentence is the account of its key', () =>
-    RINGS[kind](async ({ shop, pass, run }) => {
-      const form = shop.keyForm;
-      const panels = new ShopPanels(shop, QUIET_PAGE);
+    RINGS[kind](async ({ shop, page, pass, run }) => {
+      const form = page.keyForm;
+      const panels = new ShopPanels(shop, page);
       const said = async (act) => {
         await run(act);
         await pass(6_000);
@@ -94,7 +96,7 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
       expect(await said(() => form.proposeMerge({ key: 'config', versions: [] }))).toMatch(
         /^No node (stores|has reported a copy of) config\.$/,
       );
-      const [x, y, z] = form.ring.placement('config').replicas;
+      const [x, y, z] = form.client.replicasOf('config');
       expect(await said(() => form.client.send('put', 'config', 'v'))).toBe(
         `Your write succeeded. ${x}, ${y} and ${z} store it.`,
       );
@@ -114,8 +116,8 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
     }));
 
   test('the loss of a visitor’s write is reported, and is no lost cart', () =>
-    RINGS[kind](async ({ shop, pass, run, stopShoppers }) => {
-      const { client } = shop.keyForm;
+    RINGS[kind](async ({ shop, page, pass, run, stopShoppers }) => {
+      const { client } = page.keyForm;
       const act = (ms, commands) => run(() => shop.act(commands)).then(() => pass(ms));
       const until = async (word) => {
         for (let i = 0; i < 60 && headline(shop.situation()).word !== word; i++) await pass(1_000);
@@ -142,10 +144,10 @@ describe.each(Object.keys(RINGS))('on %s nodes', (kind) => {
       );
       expect(headline(shop.situation()).loss).toBe('1 of your keys lost');
       expect(shop.situation().report.lost).toEqual([]);
-      const [keyField] = rendered(shop.keyForm.template()).controls;
+      const [keyField] = rendered(page.keyForm.template()).controls;
       dispatch(keyField, 'input', { target: { value: 'config ' } });
       await run(() => client.send('get', 'config '));
-      expect(rendered(shop.keyForm.template()).text).toMatch(
+      expect(rendered(page.keyForm.template()).text).toMatch(
         /not found.*write of this key was lost/,
       );
 
@@ -170,7 +172,7 @@ test('a server’s ring leaves out only the keys that this page has put, and a p
     expect(counted()).toBe('120 cart');
 
     await act(500, () => ring.show(KEY));
-    const [replica] = form.ring.placement(KEY).replicas;
+    const [replica] = form.replicasOf(KEY);
     const { keys } = ring.member(replica).observed.report.node;
     await act(4_000, () => shop.act([kill(replica, 'lose')]));
     expect(ring.situation.report.recovery.repairs.waiting).toBe(keys - 1);

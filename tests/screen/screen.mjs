@@ -2,10 +2,10 @@
 
 import { labelOf } from '../../www/src/narrator/first-words';
 import { sentenceOf } from '../../www/src/narrator/sentences';
+import { lostWrite } from '../../www/src/state/losses';
 import { quorumOf } from '../../www/src/ui/ring/focus';
 import { clientStatements, copyStatements } from '../../www/src/ui/ring/label-statements';
 import { clientLabels, replicaLabels } from '../../www/src/ui/ring/labels';
-import { lostWrite } from '../../www/src/ui/ring/losses';
 import {
   falseCard,
   falseClient,

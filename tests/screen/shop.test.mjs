@@ -23,8 +23,7 @@ import { CART, settingsOf } from './visit.mjs';
 
 beforeAll(loadModule);
 
-const cards = ({ shop }) =>
-  shop.can.hosts.cards().map((it) => `${it.name}: ${it.absence ?? it.place}`);
+const cards = ({ hosts }) => hosts.cards().map((it) => `${it.name}: ${it.absence ?? it.place}`);
 
 test('the main button leads through the five things to try', () =>
   withShop({}, async (one) => {
@@ -136,7 +135,7 @@ test('a lone worker in a ring of servers uses only WebSocket, and the cards are 
     await shown(one, 'Start the shoppers');
     await one.world.scheduler.pass(3_000);
     expect(transportsOf([one.ring.member('D')])).toBe('WebSocket');
-    expect(one.shop.can.hosts.cards()).toMatchObject([
+    expect(one.hosts.cards()).toMatchObject([
       { name: 'Edge', nodes: [...'ABC'] },
       { name: 'This tab', nodes: ['D'] },
     ]);
@@ -277,7 +276,7 @@ test('a second partition waits for a confirmation, and joins the account of the 
     expect(ring.outcomes.counts.from_ms).toBe(from_ms);
     await one.run('add too many', () => shop.act(Array(91).fill({ join: {} })));
     expect([ring.ui.notice, world.machines.length]).toEqual([
-      'The page adds nodes only up to 102.',
+      'The page can start only 90 more nodes.',
       12,
     ]);
   }));

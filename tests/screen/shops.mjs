@@ -2,20 +2,21 @@
 
 import { SlowMotion } from '../../www/src/features/recovery/slow-motion';
 import { ShopPanels } from '../../www/src/features/shop/panels';
-import { openedShop, QUIET_PAGE } from '../../www/src/features/shop/test-support';
+import { openedShop } from '../../www/src/features/shop/test-support';
 import { traffic } from '../../www/src/state/shop.test-support';
 import { fromJournal, shown, withShop } from './shop.mjs';
 
 /** Each calls `visit` with its shop. `nodes` returns each node's name, state and hints. */
 export const SHOPS = {
   async simulated(visit) {
-    const { app, ring, play } = await openedShop();
+    const { app, ring, page, play } = await openedShop();
     app.playback.setRate(1000);
     app.ui.recovery = new SlowMotion(app);
     await visit({
       shop: ring,
+      page,
       view: app.run,
-      panels: new ShopPanels(ring, { ...QUIET_PAGE, recovery: () => app.ui.recovery }),
+      panels: new ShopPanels(ring, { ...page, recovery: () => app.ui.recovery }),
       player: app.ui.recovery,
       pass: play,
       run: async (act) => act(),
@@ -33,6 +34,7 @@ export const SHOPS = {
       await shown(one, 'Kill E');
       await visit({
         shop: one.shop,
+        page: one.page,
         view: one.ring.run,
         panels: one.panels,
         player: one.ring.recovery,

@@ -4,12 +4,12 @@ import { beforeAll, expect, test } from 'vitest';
 import { LocalNodes } from '../../www/src/engine/peer/local-nodes';
 import { TURN_MS } from '../../www/src/engine/peer/start-queue';
 import { narrationOf, perform } from '../../www/src/features/live/narration';
-import { LiveShop } from '../../www/src/features/live/shop';
-import { Commands } from '../../www/src/live/acting/commands';
+import { ShopHosts } from '../../www/src/features/live/shop';
 import { STALL_MS } from '../../www/src/live/hosting/start-progress';
 import { SHOP_RING } from '../../www/src/live/hosting/stored';
 import { StartMark, UNMARKED_NODES_MAX } from '../../www/src/live/hosting/unfinished-start';
 import { LiveRing } from '../../www/src/live/ring';
+import { RealPort } from '../../www/src/ports/real/port';
 import { groupOf } from '../../www/src/ui/node-groups';
 import { loadModule } from '../stack/world.mjs';
 import { withStart } from './starting.mjs';
@@ -60,12 +60,11 @@ test('the shoppers wait for a slow start that makes progress', () => {
 test('if workers fail, the shop counts the others, and offers a smaller ring or to go on', () => {
   const onStart = (worker, { name }, start) =>
     name < 'K' ? start() : worker.onerror({ message: 'Out of memory' });
-  return withStart(12, onStart, async ({ shop, scheduler, prompt, run, sizes }) => {
+  return withStart(12, onStart, async ({ scheduler, prompt, run, sizes }) => {
     await scheduler.until(() => prompt()?.skip, STALL_MS / 2);
     expect(prompt().text).toBe('This browser has started 10 of the 12 nodes.');
     prompt().offer.act();
-    shop.startOver(new Event('click'));
-    expect(sizes).toEqual([6, undefined]);
+    expect(sizes).toEqual([6]);
     await run(prompt().skip);
     expect(prompt()).toBeUndefined();
   });
@@ -125,12 +124,14 @@ test('if no node starts after a reload, the page says so, and can try again', ()
     await run(() => first.stop());
     failing = 'ABCDEF';
     const ring = await run(() => new LiveRing(first.visit, () => {}));
-    const commands = new Commands(ring);
+    const port = new RealPort(ring, { desktop: { hasWindows: () => false } });
+    const { commands } = port;
     await scheduler.pass(2_000);
     const { statement, action } = narrationOf(ring, commands);
     expect([statement.is, action.nodes]).toEqual(['not-started', [...failing]]);
-    const shop = new LiveShop(ring, commands, {}, { hasWindows: () => false }, { chooseSize() {} });
-    expect(shop.can.hosts.interruption().text).toBe('This browser has started 0 of the 6 nodes.');
+    expect(new ShopHosts(port, {}, () => {}).interruption().text).toBe(
+      'This browser has started 0 of the 6 nodes.',
+    );
 
     failing = 'F';
     await run(() => perform(ring, commands, action));

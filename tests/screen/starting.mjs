@@ -1,9 +1,9 @@
 // Opens the real shop in a browser whose workers start when a test lets them.
 
-import { LiveShop } from '../../www/src/features/live/shop';
-import { Commands } from '../../www/src/live/acting/commands';
+import { ShopHosts } from '../../www/src/features/live/shop';
 import { SHOP_RING } from '../../www/src/live/hosting/stored';
 import { LiveRing } from '../../www/src/live/ring';
+import { RealPort } from '../../www/src/ports/real/port';
 import { Thread } from '../stack/scheduler.mjs';
 import { replace, World } from '../stack/world.mjs';
 import { browserGlobals } from './browser.mjs';
@@ -28,8 +28,9 @@ export async function withStart(nodes, onStart, act) {
     thread.cleanups.add(() => ring.stop());
     const [sizes, desktop] = [[], { hasWindows: () => false }];
     const chooseSize = (size) => sizes.push(size);
-    const shop = new LiveShop(ring, new Commands(ring), {}, desktop, { chooseSize });
-    const prompt = shop.can.hosts.interruption;
+    const shop = new RealPort(ring, { desktop });
+    const hosts = new ShopHosts(shop, {}, chooseSize);
+    const prompt = () => hosts.interruption();
     await act({ ring, shop, scheduler, network, run, sizes, prompt });
   } finally {
     world.end();

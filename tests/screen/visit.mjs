@@ -4,15 +4,13 @@
 import { expect } from 'vitest';
 import { newestVersions, Peer } from '../../www/pkg/dynamo_peer.js';
 import { Rng } from '../../www/shared/rng';
-import { Confirmations } from '../../www/src/features/live/confirmations';
-import { LiveGossip } from '../../www/src/features/live/gossip';
-import { liveKeyRing } from '../../www/src/features/live/key-ring';
 import { narrationOf, perform } from '../../www/src/features/live/narration';
-import { LiveShop } from '../../www/src/features/live/shop';
+import { ShopHosts } from '../../www/src/features/live/shop';
 import { ShopPanels } from '../../www/src/features/shop/panels';
-import { Commands } from '../../www/src/live/acting/commands';
 import { LiveRing } from '../../www/src/live/ring';
+import { RealPort } from '../../www/src/ports/real/port';
 import { KeyClient } from '../../www/src/ui/key-form/key-client';
+import { KeyForm } from '../../www/src/ui/key-form/key-form';
 import { headline } from '../../www/src/ui/shop/health-words';
 import { RING } from '../stack/machines.mjs';
 import { Thread } from '../stack/scheduler.mjs';
@@ -80,18 +78,22 @@ export class Visit {
     await world.scheduler.settle(
       thread.run(() => {
         this.ring = new LiveRing({ ...visit, isShop }, () => {});
-        this.gossip = new LiveGossip(this.ring);
-        this.commands = new Commands(this.ring);
-        this.form = new KeyClient(liveKeyRing(this.ring, this.commands));
-        this.confirmations = new Confirmations(this.ring, this.commands, () => {});
-        this.shop = new LiveShop(this.ring, this.commands, this.confirmations, this.desktop);
-        this.panels = new ShopPanels(this.shop, {
+        this.port = new RealPort(this.ring, { desktop: this.desktop });
+        const { gossip, commands, confirmations } = this.port;
+        Object.assign(this, { gossip, commands, confirmations, shop: this.port });
+        this.form = new KeyClient(this.port);
+        const keyForm = new KeyForm(this.port);
+        this.hosts = new ShopHosts(this.port, keyForm);
+        this.page = {
+          keyForm,
+          hosts: this.hosts,
           changed() {},
           announce() {},
           isOnlyRush: () => false,
           say: this.ring.ui.say,
           recovery: () => this.ring.recovery,
-        });
+        };
+        this.panels = new ShopPanels(this.port, this.page);
         this.ring.ui.on('change', () => this.ring.isShop && this.panels.observe());
         thread.cleanups.add(() => this.ring.stop());
         return this.ring.ready;

@@ -4,13 +4,11 @@ import { beforeAll, expect, test } from 'vitest';
 import WHITEBOARD from '../../www/content/whiteboard.json';
 import { newestVersions } from '../../www/pkg/dynamo_peer.js';
 import { Rng } from '../../www/shared/rng';
-import { LiveBoard } from '../../www/src/features/live/board';
-import { HoldControls } from '../../www/src/features/live/hold-controls';
 import { Board } from '../../www/src/features/whiteboard/board';
 import { insideOf } from '../../www/src/features/whiteboard/inside';
-import { resized } from '../../www/src/features/whiteboard/reshape';
 import { storesOf } from '../../www/src/features/whiteboard/stores';
 import { ARROW_MS } from '../../www/src/live/observing/exchanges';
+import { resized } from '../../www/src/ports/simulated/reshape';
 import { plainText } from '../../www/src/state/node-marks';
 import { turnsOf } from '../../www/src/ui/ring/turns';
 import { loadModule } from '../stack/world.mjs';
@@ -32,11 +30,9 @@ const withBoard = (options, act) =>
   withVisit(
     { seed: 0, hosts: 'worker', hasLetterTokens: true, settings: settingsOf(0), ...options },
     async (one) => {
-      const { ring, commands, shop } = one;
+      const { ring, port } = one;
       await one.run('open the whiteboard', () => {
-        const clock = new HoldControls(ring, () => ring.stage.isReplaying);
-        const parts = { ring, commands, clock, act: (all) => shop.act(all), onFreePlay() {} };
-        one.board = new Board(new LiveBoard(parts));
+        one.board = new Board(port);
         const update = () => one.board.update({ followsRequests: false, needsKey: false });
         ring.on('reported', update);
         ring.ui.on('select', update);
@@ -71,7 +67,7 @@ const reportOf = (machine, key) =>
 
 /** Returns the marks that a key's row must have. The page need not know what a killed node stores. */
 function trueRow({ world, board }, key) {
-  const { unreported } = board.engine.viewOf(key);
+  const { unreported } = board.ring.viewOf(key);
   const machines = board.members.map((name) => world.machine(name));
   const isKnown = (machine, index) => machine.isRunning || !unreported.includes(index);
   const reports = new Map(machines.filter(isKnown).map((it) => [it, reportOf(it, key)]));
@@ -125,7 +121,7 @@ function checkInside({ world, board, ring }) {
   expect(shown.sort(), `the inside of ${name}`).toEqual(stored.sort());
   const isUp = new Map(machine.status().members.map((it) => [it.name, it.is_up]));
   for (const peer of peers) expect(peer.isSuspected, peer.name).toBe(!isUp.get(peer.name));
-  expect(board.engine.hosts.host.journalBytes).toBe(machine.disk.bytes.length);
+  expect(board.ring.host.journalBytes).toBe(machine.disk.bytes.length);
 }
 
 function checkCards({ board, ring }) {
@@ -225,7 +221,7 @@ for (let seed = 0; seed < SEEDS; seed++) {
 test('nodes stand where the simulator has them, through joins and removals', () =>
   withBoard({}, async (one, board) => {
     const expectOnCircle = () => {
-      const { ring } = board.engine.run.snap;
+      const { ring } = board.ring.run.snap;
       const simulated = new Map(resized(WHITEBOARD, 12).map((it) => [it.name, it.tokens[0]]));
       expect(ring.partitions).toBe(ring.nodes.length);
       const positions = turnsOf(ring).map((turn) => Math.floor(turn * 4096));
@@ -254,7 +250,7 @@ test('a node that starts with another partitioning takes the ring’s', () =>
     expect(board.members).not.toContain('G');
     Object.defineProperty(local, 'hasLetterTokens', { value: false, writable: true });
     expect(await until(one, () => board.members.includes('G'))).toBe(true);
-    expect(board.engine.run.snap.ring.partitions).toBe(7);
+    expect(board.ring.run.snap.ring.partitions).toBe(7);
   }));
 
 test('a ring that was stored without letter tokens keeps its partitioning', () =>
@@ -262,13 +258,13 @@ test('a ring that was stored without letter tokens keeps its partitioning', () =
     await one.run('join', () => board.addNode());
     expect(await until(one, () => board.members.length === 7)).toBe(true);
     expect(one.ring.reports.view.ring.partitions).toBeGreaterThan(7);
-    expect(turnsOf(board.engine.run.snap.ring)).toBe(null);
+    expect(turnsOf(board.ring.run.snap.ring)).toBe(null);
   }));
 
 test('a paused request waits while the visitor selects another row and a node', () =>
   withBoard({}, async (one, board) => {
     const { ring, world } = one;
-    const { clock } = board.engine;
+    const { clock } = board.ring;
     await press(one, 'Ann', 'put');
     await until(one, () => isAtRest(one));
     await one.run('pause', () => clock.pause());
@@ -277,7 +273,7 @@ test('a paused request waits while the visitor selects another row and a node', 
     await one.run('select', () => [board.showKey(CART), board.openNode(2)]);
     await world.scheduler.pass(30_000);
     expect([ring.key, ring.holding?.hops, op.outcome]).toEqual([CART, 0, 'pending']);
-    expect(board.engine.exchanges).toEqual([]);
+    expect(board.ring.exchanges).toEqual([]);
     await one.run('next hop', () => clock.nextHop());
     await until(one, () => ring.holding.hops === 1 && clock.hasHop);
     await one.run('kill', () => board.act([{ crash: { node: 'B' } }]));
@@ -298,7 +294,7 @@ test('a read names as many responders as its R, although all three replicas resp
       const { id } = await press(one, 'Bob', 'get');
       await until(one, () => isAtRest(one));
       await one.world.scheduler.pass(3_000);
-      const { answers, started_ms, latency_ms } = board.engine.receipts.find((it) => it.id === id);
+      const { answers, started_ms, latency_ms } = board.ring.receipts.find((it) => it.id === id);
       expect(answers).toHaveLength(3);
       expect(answers.filter(({ at_ms }) => at_ms <= started_ms + latency_ms)).toHaveLength(r);
       expect(board.statement.responders).toHaveLength(r);
@@ -324,7 +320,7 @@ test('a client keeps its context through any number of later requests', () =>
     await until(one, () => isAtRest(one));
     await press(one, 'Ann', 'put', { value: 'eggs' });
     await until(one, () => board.statement.copies);
-    expect(board.engine.viewOf(CART).alive.map(({ value }) => value)).toEqual(['eggs']);
+    expect(board.ring.viewOf(CART).alive.map(({ value }) => value)).toEqual(['eggs']);
   }));
 
 test('each arrow is one reported exchange, and a hidden page draws none', () =>
@@ -337,7 +333,7 @@ test('each arrow is one reported exchange, and a hidden page draws none', () =>
         const rounds = observed.report.gossip?.exchanges.filter((it) => !it.is_greeting) ?? [];
         for (const { from, to, began_ms } of rounds) reported.add(`${from} ${to} ${began_ms}`);
       }
-      for (const { id, from, to } of board.engine.exchanges)
+      for (const { id, from, to } of board.ring.exchanges)
         drawn.set(id, `${ring.member(from).id} ${ring.member(to).id}`);
     };
     await world.scheduler.until(look, 20_000, 100);
@@ -347,9 +343,9 @@ test('each arrow is one reported exchange, and a hidden page draws none', () =>
 
     document.hidden = true;
     await world.scheduler.pass(ARROW_MS + 100);
-    expect(await world.scheduler.until(() => board.engine.exchanges[0], 20_000, 100)).toBe(false);
+    expect(await world.scheduler.until(() => board.ring.exchanges[0], 20_000, 100)).toBe(false);
     document.hidden = false;
-    await until(one, () => board.engine.exchanges[0]);
+    await until(one, () => board.ring.exchanges[0]);
     // Those of the hidden time are not made up for.
-    expect(board.engine.exchanges.length).toBeLessThan(4 * 6);
+    expect(board.ring.exchanges.length).toBeLessThan(4 * 6);
   }));

@@ -53,7 +53,7 @@ test.each([...Array(process.env.ALL_SEEDS ? 24 : 1).keys()])(
           await scheduler.pass(scheduler.rng.pick([1, 8, 15, 150, 312, 325, 1_500]));
         }
         await scheduler.pass(7_000);
-        const { absence, place } = one.shop.can.hosts.cards()[2];
+        const { absence, place } = one.hosts.cards()[2];
         const holder = windows.findLast(({ nodes }) => nodes?.local.names.length > 0);
         const runner = { 'this tab': one.ring, 'own window': holder?.nodes }[place];
         if (absence) expect([absence, down(world)]).toEqual(['window closed', EAST]);
@@ -91,9 +91,9 @@ test.each([
 
 test('a blocked window gets a link, and a closed one stays down after a reload', () =>
   withShop({}, async (first) => {
-    const { world, shop } = first;
+    const { world, hosts } = first;
     await shown(first, 'Kill E');
-    await first.run('move', shop.can.hosts.cards()[2].offers[0].act);
+    await first.run('move', hosts.cards()[2].offers[0].act);
     await shown(first, 'The browser blocked the window');
     const opened = openWindow(world);
     await shown(first, 'East runs in its own window');

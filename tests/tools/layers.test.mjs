@@ -28,6 +28,8 @@ const BELOW_FEATURES = [
   'ui/key-form',
   'ui/shop',
   'ui/ring',
+  'ports/simulated',
+  'ports/real',
 ];
 const FOLDERS = [...BELOW_FEATURES, 'features/one', 'features/other', 'shell'];
 const SERVER = [

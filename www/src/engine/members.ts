@@ -1,11 +1,19 @@
 /** Who belongs to a ring. */
 
 import { nodeOf } from './actions';
+import type { Snapshot } from './protocol';
 import type { KeyView, Ring, RunAction } from './types';
 
 /** Returns whether the node has been removed. It may still be running, or have crashed before. */
 export const hasLeft = ({ changes = [] }: Pick<Ring, 'changes'>, name: string): boolean =>
   changes.find(({ node }) => node === name)?.change === 'left';
+
+/** Returns the names of the nodes that have not been removed. */
+export const membersIn = (ring: Ring): string[] =>
+  ring.nodes.flatMap(({ name }) => (hasLeft(ring, name) ? [] : name));
+
+export const runningIn = ({ ring, state }: Pick<Snapshot, 'ring' | 'state'>): string[] =>
+  membersIn(ring).filter((name) => state.nodes[name]?.state === 'up');
 
 /** Returns the first N nodes of a key's preference list. */
 export const replicasIn = (ring: Ring, { walk }: KeyView): string[] =>

@@ -1,6 +1,7 @@
 /** What the page and the worker say to each other: each call's arguments and its answer. */
 
 import type { Sim } from '../../pkg/dynamo_playground.js';
+import type { Runtime } from '../../shared/observer/protocol';
 import type { SearchAnswer, SearchOptions, Step } from '../../shared/search';
 import type { News } from './news';
 import type { ReplayProgress, ReplaySlot } from './replays';
@@ -117,9 +118,23 @@ interface SimulatedPast {
   node: NodeView | null;
 }
 
-/** Only the simulator knows more of a node than its state and its hints. */
+/** Of a node that reports, only its state and its hints are always known. */
+export interface NodeState extends Partial<WorldNode> {
+  state: WorldNode['state'];
+  hints: WorldNode['hints'];
+  runtime?: Runtime;
+  isRefilling?: boolean;
+  /** Set if it has lost its disk, and is not yet a member in its own view. */
+  isJoining?: boolean;
+  /** Set if the page reaches it only through a gateway, and so cannot send it a request. */
+  isUnlinked?: boolean;
+  /** Set if the page may neither kill it nor cut it off. */
+  refusesFaults?: boolean;
+}
+
+/** A node that does not report is left out. */
 export interface RingState extends Partial<Omit<WorldState, 'nodes'>> {
-  nodes: Record<string, Pick<WorldNode, 'state' | 'hints'> & Partial<WorldNode>>;
+  nodes: Record<string, NodeState>;
 }
 
 export type SimulatedSnapshot = Snapshot & SimulatedPast & { state: WorldState };

@@ -5,6 +5,7 @@
 
 import type { Answer, OpView } from '../engine/types';
 import { ANN, BOB } from '../narrator/cart';
+import type { ShownRequest } from '../state/in-flight';
 import type { LiveRing } from './ring';
 
 /** A request is reported within this time after its response, or never. */
@@ -32,7 +33,7 @@ function exchangeOf({ replay, client }: LiveRing, op: OpView): string | undefine
 }
 
 /** Returns until when a request was held or under way. That is never while it is still being shown. */
-export function endOf(ring: LiveRing, request: OpView): number {
+function endOf(ring: LiveRing, request: OpView): number {
   const { held, client, replay } = ring;
   const own = client.requests.find(({ id }) => id === request.id);
   if (own && own === held?.op) return held.phase.is === 'over' ? held.phase.at : Infinity;
@@ -78,12 +79,16 @@ function asForeign(op: OpView): OpView {
 }
 
 /** Returns the page's own requests, and those of other clients. Both are newest first. */
-export function boardRequests(ring: LiveRing): { own: OpView[]; foreign: OpView[] } {
+export function boardRequests(ring: LiveRing): Record<'own' | 'foreign', ShownRequest[]> {
   const { requests } = ring.client;
   const drawn = ring.run.snap?.ops ?? [];
   const exchanges = new Set(requests.map((op) => exchangeOf(ring, op)));
+  const withEnd = (op: OpView): ShownRequest => ({ ...op, shown_until_ms: endOf(ring, op) });
   return {
-    own: requests.map((op) => asShown(ring, op, drawn)),
-    foreign: drawn.filter(({ id }) => !exchanges.has(id)).map(asForeign),
+    own: requests.map((op) => withEnd(asShown(ring, op, drawn))),
+    foreign: drawn
+      .filter(({ id }) => !exchanges.has(id))
+      .map(asForeign)
+      .map(withEnd),
   };
 }

@@ -1,12 +1,10 @@
 /** The store from which the whiteboard is drawn: the ring's picture, with all watched keys and the open node. */
 
 import type { ReportedCopy } from '../../shared/generated/api';
-import type { Snapshot } from '../engine/protocol';
+import type { ShownKey, Snapshot } from '../engine/protocol';
 import type { LogEvent, NodeView, OpView, Value, Version } from '../engine/types';
 import { RunStore } from '../state/run-store';
-import type { Versioning } from '../state/versions';
-import type { BoardKey } from '../state/whiteboard';
-import { boardRequests, endOf } from './board-requests';
+import { boardRequests } from './board-requests';
 import type { Member } from './observing/members';
 import { spotOf } from './observing/picture';
 import type { LiveRing } from './ring';
@@ -27,7 +25,7 @@ export class BoardRun extends RunStore {
   override readonly frame: RunStore['frame'];
   /** The page's own requests, newest first. */
   requests: OpView[] = [];
-  views = new Map<string, BoardKey>();
+  views = new Map<string, ShownKey>();
 
   constructor(private readonly ring: LiveRing) {
     super();
@@ -44,11 +42,10 @@ export class BoardRun extends RunStore {
     const { own, foreign } = boardRequests(ring);
     this.requests = own;
     const ops = [...own, ...foreign].sort((one, other) => other.started_ms - one.started_ms);
-    const ends = ops.slice(0, 1).map((op) => endOf(ring, op));
+    const ends = ops.slice(0, 1).map((op) => op.shown_until_ms ?? 0);
     const key = this.views.get(ring.ui.selection.key) ?? null;
     const dots = Object.assign({}, ...described.map((one) => one.dots));
-    const versioning = ring.reports?.view?.settings.versioning as Versioning | undefined;
-    if (versioning !== this.source.config?.versioning) this.source = { config: { versioning } };
+    this.source = ring.run.source;
     this.acted = true;
     this.spots.clear();
     this.takeSnapshot({
@@ -97,14 +94,14 @@ export class BoardRun extends RunStore {
   #nodes(picture: Snapshot): Snapshot['state']['nodes'] {
     const names = picture.ring.nodes.map(({ name }) => name);
     const nodes = names.flatMap((name, index) => {
-      const { state } = picture.state.nodes[name] ?? {};
+      const node = picture.state.nodes[name];
       const { report, view } = this.ring.member(name)?.observed ?? {};
       const hints = this.#watchedCopies(picture, index).flatMap(({ key, hintFor }) =>
         hintFor ? { key, for: hintFor } : [],
       );
       const suspects = report?.node?.suspects.map(this.#nameOf) ?? [];
       const members = names.filter((other) => view?.ring.nodes.some((it) => it.name === other));
-      return state ? [[name, { state, hints, suspects, members }]] : [];
+      return node ? [[name, { ...node, hints, suspects, members }]] : [];
     });
     return Object.fromEntries(nodes);
   }

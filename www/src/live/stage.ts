@@ -1,14 +1,13 @@
 /** Fills the store from which the ring is drawn: with one key, the whole shop, or a story's step. */
 
 import type { Reports } from '../engine/peer/reports';
-import type { Snapshot } from '../engine/protocol';
+import type { ShownKey, Snapshot } from '../engine/protocol';
 import type { KeyCopies, KeyReport, Ring, RunAction, Version } from '../engine/types';
 import type { RingClass } from '../state/classroom';
-import { CART, FIRST_MINUTE } from '../state/content/scenarios';
+import { CART } from '../state/content/scenarios';
 import type { RunStore } from '../state/run-store';
 import { isSame } from '../state/same';
 import { SHOP } from '../state/shop/scenario';
-import type { BoardKey } from '../state/whiteboard';
 import type { Client } from './acting/client';
 import type { HeldRequest } from './acting/held-request';
 import type { Shoppers } from './acting/shoppers';
@@ -37,7 +36,6 @@ interface StagedRing extends ObservedRing {
   readonly key: string;
   readonly quorums: Partial<Pick<Ring, 'r' | 'w'>>;
   readonly isShop: boolean;
-  readonly isNarrated: boolean;
   readonly detection: LiveDetection;
 }
 
@@ -68,7 +66,7 @@ export class Stage {
   }
 
   /** Describes a key that the nodes report on, as far as the picture has shown its changes. */
-  describe(key: string): { view: BoardKey; dots: KeyCopies['dots'] } | undefined {
+  describe(key: string): { view: ShownKey; dots: KeyCopies['dots'] } | undefined {
     const { reports, run, holding } = this.live;
     if (!reports || !run.snap) return undefined;
     const { ring } = run.snap;
@@ -89,7 +87,7 @@ export class Stage {
 
   /** `ring` is the newest view. */
   draw(reports: Reports, ring: Ring): void {
-    const { run, ui, isShop, isNarrated, situation, follower, detection } = this.live;
+    const { run, ui, isShop, situation, follower, detection } = this.live;
     const sources = this.#sources(reports, ring);
     const { key, mask } = sources;
     this.#picture = new Picture(sources);
@@ -108,13 +106,10 @@ export class Stage {
     ui.selection = { ...ui.selection, tab, key: key && mask(key) };
     ui.spotlight = follower.step?.spotlight ?? null;
     run.acted = true;
-    // Ann and her empty cart are drawn from the start, as on the simulator's first screen.
-    run.source = isNarrated ? FIRST_MINUTE : {};
-    run.subject = { kind: isNarrated ? 'first-minute' : 'own' };
-    if (isShop && situation) {
-      const script = situation.noun === 'cart' || isCartKey(key) ? SHOP.script : [];
-      run.source = { script, config: { hinted_handoff: situation.hasHandoff } };
-    }
+    const { versioning } = reports.view?.settings ?? {};
+    const hasCarts = isShop && situation && (situation.noun === 'cart' || isCartKey(key));
+    const config = { versioning, hinted_handoff: situation?.hasHandoff };
+    run.source = { script: hasCarts ? SHOP.script : [], config };
     this.advance(performance.now());
     if (isSame(run.snap, snap)) return;
     run.spots.clear();

@@ -8,9 +8,9 @@ import type { Command } from '../engine/actions';
 import type { OpView, Value } from '../engine/types';
 import { listOf } from '../state/name-lists';
 import { markNode, nodeList, withVerb } from '../state/node-marks';
+import type { Shape } from '../state/ring-port';
 import type { RunView } from '../state/run-store';
 import { count, shortened, valueText } from '../state/text';
-import type { Shape } from '../state/whiteboard';
 import type { BoardStatement, KeyHint, KeyMove } from './whiteboard';
 
 type Of<Is extends BoardStatement['is']> = Extract<BoardStatement, { is: Is }>;

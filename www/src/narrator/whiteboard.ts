@@ -7,13 +7,13 @@ import { type Copies, copiesOf } from '../account/copies';
 import { type Facts, factsOf } from '../account/facts';
 import { INSTANT_MS, lastsAt, ROUNDING_MS } from '../engine/actions';
 import { nodeHitBy, replicasIn } from '../engine/members';
-import type { Snapshot } from '../engine/protocol';
+import type { ShownKey, Snapshot } from '../engine/protocol';
 import type { KeyView, LogEvent, LostWrite, OpView, RunAction } from '../engine/types';
 import { acknowledgementsOf } from '../state/acknowledgements';
 import { isInFlight } from '../state/in-flight';
 import { isOfWorkload } from '../state/request-names';
+import type { RingPort } from '../state/ring-port';
 import { includes } from '../state/versions';
-import type { BoardEngine, BoardKey } from '../state/whiteboard';
 
 /** A hinted replica of a key, and the node that holds or held it. */
 export interface KeyHint {
@@ -68,7 +68,7 @@ export type BoardStatement =
   /** The engine's own caption of an action that has no statement. */
   | { is: 'event'; text: string };
 
-type Source = Pick<BoardEngine, 'run' | 'viewOf' | 'receipts' | 'formerReplicas' | 'hosts'>;
+type Source = Pick<RingPort, 'run' | 'viewOf' | 'receipts' | 'formerReplicas' | 'hasUnwatchedKeys'>;
 
 /** `keys` are those of the table. Returns nothing until the engine has told enough. */
 export function narrateBoard(engine: Source, keys: readonly string[]): BoardStatement | undefined {
@@ -107,8 +107,7 @@ class Narrator {
   #isUp = (node: string): boolean => this.snap.state.nodes[node]?.state === 'up';
 
   #isInFlight(request: OpView, at_ms: number): boolean {
-    const { hosts, run } = this.engine;
-    if (hosts) return hosts.isInFlight(request, at_ms);
+    const { run } = this.engine;
     return isInFlight(request, at_ms, { ...run.settings, n: this.snap.ring.n });
   }
 
@@ -134,7 +133,7 @@ class Narrator {
   }
 
   /** An account speaks of the ring's R and W, so the request's own takes their place. */
-  #facts(request: OpView, view: BoardKey, node?: string): Facts {
+  #facts(request: OpView, view: ShownKey, node?: string): Facts {
     const { snap } = this;
     const quorum = request.need > 0 && { [request.kind === 'get' ? 'r' : 'w']: request.need };
     const own = { ...snap, ring: { ...snap.ring, ...quorum } };
@@ -196,7 +195,7 @@ class Narrator {
         return this.#recovery(from_ms);
       case 'join':
       case 'leave':
-        return { is: kind, node, moves: this.#moves(), hasOtherKeys: this.#hasOtherKeys };
+        return { is: kind, node, moves: this.#moves(), hasOtherKeys: this.engine.hasUnwatchedKeys };
     }
     const [event] = this.#eventsSince('fault', from_ms);
     return event ? { is: 'event', text: event.text } : placementOf(this.snap);
@@ -215,13 +214,13 @@ class Narrator {
   }
 
   #recovery(from_ms: number, node?: string): BoardStatement {
-    const { run, hosts } = this.engine;
+    const { run } = this.engine;
     const { state, actions, faults = [], now } = this.snap;
     const isBack = (name: string): boolean => (node ? name === node : this.#isUp(name));
     const running = Object.entries(state.nodes).filter(([name]) => this.#isUp(name));
     // A real node can receive its hints before its first report tells of its restart.
     const outage = actions.findLast(
-      (one) => hosts && node && one.fault && one.to_ms === from_ms && one.nodes.includes(node),
+      (one) => node && one.fault && one.to_ms === from_ms && one.nodes.includes(node),
     );
     const deliveries = this.#eventsSince('hint-delivered', outage?.from_ms ?? from_ms);
     return {
@@ -252,12 +251,5 @@ class Narrator {
       if (view.alive.length > 0 && (from || to)) moves.push({ key, from, to });
     }
     return moves;
-  }
-
-  get #hasOtherKeys(): boolean {
-    if (this.engine.hosts) return this.engine.hosts.hasUnwatchedKeys;
-    return Object.values(this.snap.state.nodes).some(({ keys = {} }) =>
-      Object.keys(keys).some((key) => !this.keys.includes(key)),
-    );
   }
 }

@@ -10,6 +10,7 @@ import { growth } from '../features/shop/scaling';
 import { summaryOf } from '../features/shop/summary';
 import { openedShop } from '../features/shop/test-support';
 import { Storyteller } from '../features/stories/stories';
+import { simulatedPort } from '../ports/simulated/port';
 import { plainText } from '../state/node-marks';
 import { TO_SHOP } from '../state/place';
 import { SHOP } from '../state/shop/scenario';
@@ -20,7 +21,7 @@ import { FollowedRequest } from '../ui/ring/followed-request';
 import { shopPicture } from '../ui/ring/shop-picture';
 import { openTab } from './navigation/tab.test-support';
 import { simulatedGossip } from './simulated-gossip';
-import { simulatedRing, simulatedShop } from './simulated-shop';
+import { simulatedShop } from './simulated-shop';
 
 vi.setConfig({ testTimeout: 120_000 });
 beforeEach(() => void vi.stubGlobal('dynamoAnimations', 'skip'));
@@ -160,7 +161,7 @@ test('the last answer has an ancestor, a version from a replica on each side, an
   await vi.waitUntil(() => state().startsWith('conflict answered'), 60_000);
   const [[, ...siblings], merge] = ui.stories.story.steps.map(({ comparison }) => comparison.rows);
   // During the partition, only a coordinator on a write's own side could advance its clock.
-  const east = simulatedRing(app)
+  const east = simulatedPort(app)
     .situation()
     .zones.find(({ name }) => name === 'East').nodes;
   const sides = siblings.map(({ value, entries }) => {
@@ -214,9 +215,9 @@ test('a design of the teacher’s brings the whole table, also one that has a ro
 test('the rush is step 8, with the shop’s own joins and a conclusion of its own', async () => {
   const tab = await (await openTab()).enter({ demonstration: '', step: '8' });
   const { press, app, label, demonstration, actions, back, state } = teacher(tab);
-  expect(QUESTIONS.at(-1).commands).toEqual(growth(simulatedRing(app).situation()).commands);
+  expect(QUESTIONS.at(-1).commands).toEqual(growth(simulatedPort(app).situation()).commands);
   await press('Grow the ring', 'Skip to the end', 'Summary');
-  expect(summaryOf('join', simulatedRing(app).situation()).text).toMatch(
+  expect(summaryOf('join', simulatedPort(app).situation()).text).toMatch(
     /^Requests served: 7\d% by 12 nodes, 8\d% by 15 nodes. The 3 joins moved \d\d of 360 /,
   );
   expect([label(), demonstration.rush]).toEqual([undefined, undefined]);
@@ -365,7 +366,7 @@ test('it starts afresh beside the visitor’s run, and Back and a reload resume 
   const next = teacher(await reload());
   // This is the sample of the stored format.
   expect(next.ui.teaching).toEqual({ question: { id: 'neighbour', phase: 'running' } });
-  simulatedRing(next.app).startOver();
+  simulatedPort(next.app).startOver();
   await next.go({ view: '' });
   expect(next.state()).toBe('kill asked 3');
   expect((await next.enter({ demonstration: '', step: '10' })).app.ui.notice).toBe(

@@ -40,9 +40,9 @@ export function openRing(
   const page = new LivePage(visit, host, {
     reopen,
     loadStress: () => import('../features/stress/page'),
-    connectShop: (shop, ring) => liveShop(shop, ring, host, speak),
-    connectBoard: (engine, nodeActions) => liveWhiteboard(engine, host, nodeActions),
-    connectGossip: (ring, gossip, controls) => new GossipScreen(ring, gossip, controls),
+    connectShop: (port, links) => liveShop(port, links, host, speak),
+    connectBoard: (port, hooks) => liveWhiteboard(port, host, hooks),
+    connectGossip: (port, controls) => new GossipScreen(port, controls),
     gossipStyles,
   });
   const { ring } = page;
@@ -51,7 +51,7 @@ export function openRing(
   const ready = ring.ready.then(async () => {
     if (link && code) {
       const { enter } = await import('../features/classroom/ring');
-      ring.joinClass(await enter(classRing(ring, page.commands), link, code, host.shadowRoot));
+      ring.joinClass(await enter(classRing(page.port), link, code, host.shadowRoot));
     }
     ring.ui.emit('opened');
     // For whoever embeds the page: what to call this tab is theirs to say.
@@ -85,7 +85,7 @@ function scripting(
       page.ring.recovery.isScripted = true;
       resume();
       await page.ring.held?.end('script');
-      return page.commands.run(typeof command === 'string' ? JSON.parse(command) : command);
+      return page.port.commands.run(typeof command === 'string' ? JSON.parse(command) : command);
     },
     state: () => use().then((page) => page.state()),
     run: () => ready.then(resume),

@@ -4,36 +4,37 @@ import type { LitElement } from 'lit';
 import { ShopPanels, styles } from '../features/shop/panels';
 import { shopScreen } from '../features/shop/screen';
 import { LIVE_TICKS } from '../features/shop/ticks';
-import type { RunView } from '../state/run-store';
-import type { UiState } from '../state/ui-state';
+import type { RingPort } from '../state/ring-port';
 import { adopt } from '../ui/adopt';
 import type { Region } from '../ui/mode';
 import { withDiscs } from '../ui/node-tag';
-import type { ShopRing, ShopView } from '../ui/shop/shop-ring';
+import type { ShopLinks, ShopView } from '../ui/shop/shop-page';
 import { strip } from './guide';
 import { Sheet } from './sheet';
 
 export function liveShop(
-  ring: ShopRing,
-  { run, ui }: { run: RunView; ui: UiState },
+  ring: RingPort,
+  links: ShopLinks,
   host: LitElement,
   announce: (sentence: string) => void,
 ): ShopView {
+  const { ui } = ring;
   const changed = () => host.requestUpdate();
   const panels = new ShopPanels(ring, {
+    ...links,
     resultsKey: LIVE_TICKS,
     isWatching: () => false,
     isOnlyRush: () => false,
     changed,
     say: ui.say,
     announce,
-    withDiscs: (text) => withDiscs(run, text),
+    withDiscs: (text) => withDiscs(ring.run, text),
     recovery: () => ui.recovery,
   });
   const sheet = new Sheet(changed);
   sheet.choose('shoppers');
   ui.on('told', () => {
-    ring.keyForm.isOpen = false;
+    links.keyForm.isOpen = false;
     sheet.choose('shoppers');
   });
   let isDrawerOpen = false;

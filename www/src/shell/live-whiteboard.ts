@@ -1,33 +1,27 @@
 /** Connects the whiteboard's screen to a live ring. */
 
 import { html, type LitElement } from 'lit';
-import { Board } from '../features/whiteboard/board';
-import { CLIENTS } from '../features/whiteboard/clients';
+import { Board, CLIENTS } from '../features/whiteboard/board';
 import { BoardFigure } from '../features/whiteboard/figure';
 import { insidePanel } from '../features/whiteboard/inside';
 import { BoardScreen, styles } from '../features/whiteboard/screen';
 import { storesTable } from '../features/whiteboard/stores';
-import type { BoardEngine } from '../state/whiteboard';
+import type { RingPort } from '../state/ring-port';
 import { adopt } from '../ui/adopt';
-import type { BoardRegions, BoardView } from '../ui/board-view';
+import type { BoardHooks, BoardRegions, BoardView } from '../ui/board-view';
 import { styles as switchStyles } from '../ui/engine-switch';
 import type { Screen } from '../ui/mode';
-import type { NodeAction } from '../ui/view';
 import { Sheet } from './sheet';
 
-export function liveWhiteboard(
-  engine: BoardEngine,
-  host: LitElement,
-  nodeActions: (node: string) => NodeAction[],
-): BoardView {
-  const board = new Board(engine);
+export function liveWhiteboard(ring: RingPort, host: LitElement, hooks: BoardHooks): BoardView {
+  const board = new Board(ring, hooks);
   const boardScreen = new BoardScreen(board);
   const sheet = new Sheet(() => host.requestUpdate());
-  engine.ui.on('inspect', () => sheet.choose('insp'));
+  ring.ui.on('inspect', () => sheet.choose('insp'));
 
   function screen({ header, guidance, alerts, hosts, tools }: BoardRegions): Screen {
     const stores = () => [storesTable(board), insidePanel(board)];
-    if (!engine.ui.isPhone) {
+    if (!ring.ui.isPhone) {
       const details = () => html`${alerts()} ${stores()} ${hosts()}`;
       return boardScreen.screen({ header, guidance, details });
     }
@@ -38,7 +32,7 @@ export function liveWhiteboard(
   }
 
   return {
-    figure: new BoardFigure(board, host, nodeActions),
+    figure: new BoardFigure(board, host),
     get told() {
       const statement = board.note ? undefined : board.statement;
       const node = statement && 'node' in statement ? statement.node : undefined;
@@ -49,11 +43,10 @@ export function liveWhiteboard(
     },
     // The ring's picture follows the requests by itself, at the pace of their recordings.
     update: () => board.update({ followsRequests: false, needsKey: false }),
-    showRequest({ client, key, via, value }) {
-      const owner = CLIENTS.find((name) => name === client);
-      if (owner) board.card(owner).edit({ key, via: via ?? undefined, value });
+    showRequest(request) {
+      const owner = CLIENTS.find((name) => name === request.client);
+      if (owner) void board.card(owner).follow(request);
     },
-    openNode: (index) => board.openNode(index),
     screen,
     clicker: () => boardScreen.clicker(),
     shortcut: (press) => boardScreen.shortcut(press),

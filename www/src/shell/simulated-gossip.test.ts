@@ -6,12 +6,13 @@ import { flawsOf } from '../features/gossip/claims.test-support';
 import { sentenceOf } from '../features/gossip/words';
 import { SILENT_FAILURE } from '../features/shop/silent-failure';
 import { Storyteller } from '../features/stories/stories';
+import { simulatedPort } from '../ports/simulated/port';
 import { pausedShop } from '../state/paused-shop.test-support';
 import { openRun, runOf } from '../state/share';
 import { shoppersOf } from '../state/shop/traffic';
 import { kill, restart } from '../state/shop.test-support';
 import { simulatedGossip } from './simulated-gossip';
-import { simulatedRing, simulatedShop } from './simulated-shop';
+import { simulatedShop } from './simulated-shop';
 
 afterEach(() => vi.unstubAllGlobals().useRealTimers());
 
@@ -105,7 +106,7 @@ test('one button lets gossip find a dead node, and the shoppers return, also aft
   const { app, play, gossip, stories, text } = await explore();
   const panels = simulatedShop(app, null, () => {})();
   const rate = () => shoppersOf(app.run.actions).requests_per_second;
-  const situation = () => simulatedRing(app).situation();
+  const situation = () => simulatedPort(app).situation();
   await play(5_000);
   panels.things.choose(SILENT_FAILURE, situation());
   await panels.prompt().offer.act();

@@ -1,36 +1,23 @@
-/** Connects the shop's screen to the simulated run. */
+/** Connects the shop's screen to the simulator's page. */
 
-import type { KeyView } from '../engine/types';
 import { Demonstration } from '../features/shop/demonstration';
 import { DemonstrationPanels } from '../features/shop/demonstration-panels';
 import { ShopPanels } from '../features/shop/panels';
 import { SIMULATED_TICKS } from '../features/shop/ticks';
+import { simulatedPort } from '../ports/simulated/port';
 import type { App } from '../state/app';
 import { FAULTS } from '../state/faults';
-import { isShop, nodeCount, ONE_TOKEN_MAX, withPlacement } from '../state/shop/scenario';
+import { isShop } from '../state/shop/scenario';
 import type { Stories } from '../state/shop/stories';
-import { compareDesigns, openShop, replay } from '../state/shop-runs';
-import { toDemonstration } from '../state/teaching';
+import { compareDesigns } from '../state/shop-runs';
 import { placeLink } from '../ui/header';
 import { KeyForm } from '../ui/key-form/key-form';
 import { withDiscs } from '../ui/node-tag';
-import type { Offer } from '../ui/shop/health-panel';
-import { situationOf } from '../ui/shop/health-situation';
 import { gossipOffer } from '../ui/shop/offers';
-import { offersFor, undosFor } from '../ui/shop/repairs';
-import type { ShopPage, ShopRing } from '../ui/shop/shop-ring';
-import { simulatedKeyRing } from './simulated-keys';
+import type { ShopLinks, ShopPage } from '../ui/shop/shop-page';
 
 export { SlowMotion } from '../features/recovery/slow-motion';
 export { styles } from '../features/shop/panels';
-
-function placementOffer(app: App): Offer | undefined {
-  const { config = {} } = app.run.source;
-  const isVirtual = !config.hash_space;
-  const act = () => app.ui.guard(replay(app, withPlacement(config, !isVirtual)));
-  const label = isVirtual ? 'Use one token per node' : 'Use virtual nodes';
-  return nodeCount(config) > ONE_TOKEN_MAX ? undefined : { label, act };
-}
 
 async function killSilently(app: App, stories: Stories, node: string): Promise<void> {
   const { run, actions, playback } = app;
@@ -45,57 +32,26 @@ async function killSilently(app: App, stories: Stories, node: string): Promise<v
   await stories.followGossip({ about: node, resumesTraffic: true });
 }
 
-export function simulatedRing(app: App, otherShop?: () => unknown): ShopRing {
-  const { run, ui, session, actions, playback } = app;
-  const keyForm = new KeyForm(simulatedKeyRing(app));
-  ui.keySide = () => (keyForm.isOpen ? keyForm.client.side : undefined);
+export function simulatedLinks(app: App): ShopLinks {
+  const { ui } = app;
   const openTable = async () => {
     if (app.excursions.present) await app.excursions.end();
     compareDesigns(ui);
   };
   return {
-    situation: () => situationOf(run),
-    act: (commands) => actions.actAtOnce(commands),
-    async replicasOf(cart) {
-      const { walk } = (await session.ask('read', {
-        question: ['key', `cart-${cart}`],
-      })) as KeyView;
-      const replicas = walk.filter(({ place = Infinity }) => place <= run.settings.n);
-      return replicas.map(({ node }) => run.nodeName(node));
-    },
-    repairs() {
-      const situation = situationOf(run);
-      return situation ? offersFor(app, situation) : [];
-    },
-    undos() {
-      const situation = situationOf(run);
-      return situation ? undosFor(app, situation) : [];
-    },
-    startOver: () =>
-      ui.guard(run.subject.kind === 'demonstration' ? ui.go(toDemonstration()) : openShop(app)),
-    keyForm,
-    can: {
-      otherShop,
-      setTraffic: true,
-      compare: { isOpen: () => ui.view === 'compare', open: () => ui.guard(openTable()) },
-      clock: {
-        isPlaying: () => playback.player.playing,
-        hasEnded: () => run.frame.now >= run.frame.until,
-        play: () => playback.play(),
-        pass: (ms) => playback.seek(Math.min(run.frame.now + ms, playback.limit)).catch(ui.say),
-      },
-      pictures() {
-        const [{ stories }, [gossip]] = [ui, gossipOffer(app)];
-        if (!stories || !gossip) return undefined;
-        return {
-          gossip: gossip.act,
-          write: () => ui.guard(stories.followWrite()),
-          detection: () => ui.guard(stories.followNews()),
-          silentFailure: (node) => killSilently(app, stories, node),
-          findings: stories.detection,
-        };
-      },
-      switchPlacement: () => placementOffer(app),
+    keyForm: new KeyForm(simulatedPort(app)),
+    compare: { isOpen: () => ui.view === 'compare', open: () => ui.guard(openTable()) },
+    pictures() {
+      const { stories } = ui;
+      const [gossip] = gossipOffer(app);
+      if (!stories || !gossip) return undefined;
+      return {
+        gossip: gossip.act,
+        write: () => ui.guard(stories.followWrite()),
+        detection: () => ui.guard(stories.followNews()),
+        silentFailure: (node) => killSilently(app, stories, node),
+        findings: stories.detection,
+      };
     },
   };
 }
@@ -107,11 +63,12 @@ export function simulatedShop(
   announce: (sentence: string) => void,
 ): () => ShopPanels {
   const { run, ui, session } = app;
-  // A class and an embedded shop must stay in the simulator.
-  const ring = simulatedRing(app, () =>
-    ui.isWhole && !ui.room ? placeLink(host, 'live=shop', 'Shop on real nodes', 'btn') : null,
-  );
+  const ring = simulatedPort(app);
   const page: ShopPage = {
+    ...simulatedLinks(app),
+    // A class and an embedded shop must stay in the simulator.
+    otherShop: () =>
+      ui.isWhole && !ui.room ? placeLink(host, 'live=shop', 'Shop on real nodes', 'btn') : null,
     isWatching: () => Boolean(ui.room?.title),
     isOnlyRush: () => ui.excerpt !== null,
     changed: () => ui.changed(),
@@ -125,7 +82,7 @@ export function simulatedShop(
     resultsKey: ui.isWhole ? SIMULATED_TICKS : undefined,
   });
   const closeKeyForm = () => {
-    ring.keyForm.isOpen = false;
+    page.keyForm.isOpen = false;
   };
   const demonstration = new Demonstration(
     app,
@@ -133,7 +90,7 @@ export function simulatedShop(
       host.shadowRoot?.querySelector<HTMLElement>('.demonstration')?.focus({ preventScroll: true }),
     closeKeyForm,
   );
-  const guided = new DemonstrationPanels(ring, page, demonstration, ui);
+  const guided = new DemonstrationPanels(ring, page, demonstration);
   const panels = () => (demonstration.isOpen ? guided : own);
   ui.demonstration = demonstration;
   // A story visits the past, which is no news.
@@ -141,7 +98,7 @@ export function simulatedShop(
   session.on('pulled', () => isShop(run) && isPresent() && panels().observe());
   ui.on('reset', () => {
     own.things.reset();
-    ring.keyForm.reset();
+    page.keyForm.reset();
   });
   // The inspector and an explanation need the form's place.
   for (const event of ['inspect', 'told'] as const) ui.on(event, closeKeyForm);

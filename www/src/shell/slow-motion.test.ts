@@ -4,9 +4,10 @@ import { afterEach, expect, test, vi } from 'vitest';
 import { Rng } from '../../shared/rng.ts';
 import { slideOf } from '../features/classroom/slide';
 import { SlowMotion } from '../features/recovery/slow-motion';
-import { openedShop, QUIET_PAGE } from '../features/shop/test-support';
+import { openedShop } from '../features/shop/test-support';
 import { whileWatching } from '../features/shop/watched-recovery';
 import { Storyteller } from '../features/stories/stories';
+import { simulatedPort } from '../ports/simulated/port';
 import { runOf } from '../state/share';
 import { MERGE_MS } from '../state/shop/recovery';
 import { EAST_CUT_OFF, kill, randomSettings, restart, STOP } from '../state/shop.test-support';
@@ -15,7 +16,6 @@ import { FollowedRequest } from '../ui/ring/followed-request';
 import { shopPicture } from '../ui/ring/shop-picture';
 import { announce } from './announce';
 import { face } from './face';
-import { simulatedKeyRing } from './simulated-keys';
 
 vi.setConfig({ testTimeout: 120_000 });
 afterEach(() => vi.unstubAllGlobals());
@@ -57,8 +57,7 @@ async function shopWith(faults, settings = {}, frameMs = FRAME_MS) {
       ...{ spotlight: null, follower: new FollowedRequest(), speed: 1, hasMotion },
       ...{ recovery: slow.scene(), isWatched: Boolean(slow.showing) },
     });
-  const shown = () =>
-    whileWatching(ring, { ...QUIET_PAGE, recovery: () => slow }, situation(), prompt());
+  const shown = () => whileWatching(ring, { recovery: () => slow }, situation(), prompt());
   return { app, slow, play, frame, watch, picture, shown, report: () => situation().report };
 }
 
@@ -291,7 +290,7 @@ test('commands and contexts belong to the present during a replay, and on the wa
   const { app, slow, play } = await shopWith([kill('E')]);
   await app.playback.pause();
   await play(4000, restart('E'));
-  const client = new KeyClient(simulatedKeyRing(app));
+  const client = new KeyClient(simulatedPort(app));
   await client.send('put', 'k', 'first');
   await play(500);
   await slow.replay();

@@ -13,8 +13,8 @@ import { controlsWith } from '../features/whiteboard/controls';
 import { BoardFigure } from '../features/whiteboard/figure';
 import { insidePanel } from '../features/whiteboard/inside';
 import { BoardScreen, styles } from '../features/whiteboard/screen';
-import { SimulatedBoard } from '../features/whiteboard/simulated';
 import { storesTable } from '../features/whiteboard/stores';
+import { simulatedPort } from '../ports/simulated/port';
 import { CART } from '../state/content/scenarios';
 import type { Clicker, KeyPress } from '../state/keys';
 import { isWhiteboard } from '../state/layout';
@@ -48,7 +48,7 @@ export class SimulatedWhiteboard {
     private readonly isShown: () => boolean,
   ) {
     const { app, host } = parts;
-    this.#board = new Board(new SimulatedBoard(app), () => parts.router.isBusy);
+    this.#board = new Board(simulatedPort(app), { isOpening: () => parts.router.isBusy });
     this.#screen = new BoardScreen(this.#board);
     adopt(host.shadowRoot, styles + switchStyles + ownStyles);
     app.ui.on('change', this.#changed);
@@ -93,7 +93,7 @@ export class SimulatedWhiteboard {
       this.#board.update({ followsRequests, needsKey: this.#hasOwnRing });
       // What only the inspector can show unfolds it.
       this.#hasInspector ||= ui.why !== null || ui.selection.message >= 0;
-    } else this.#board.engine.watch([]);
+    } else this.#board.ring.watch([]);
     if (this.#hasOwnRing) return;
     this.figure?.stop();
     this.figure = undefined;

@@ -25,13 +25,17 @@ export interface NodeCondition extends Surroundings {
   /** Whether it is alone on one side of a partition. */
   isOneSide: boolean;
   isSlow?: boolean;
+  /** Whether it is between two windows, so that its journal cannot be erased. */
+  isMoving?: boolean;
+  /** How long a kill lasts, if it ends by itself. */
+  downFor?: string;
 }
 
 /** Begins or ends a fault. */
 export interface Control {
   id: string;
   label(whom: string): string;
-  title?(node: string, condition: NodeCondition): string;
+  title?(node: string, condition: NodeCondition): string | undefined;
   /** Whether a node's menu offers it. */
   applies?(condition: NodeCondition): boolean;
   commands(nodes: readonly string[], surroundings?: Surroundings): Command[];
@@ -62,6 +66,9 @@ export interface Fault {
 
 /** A machine of the shop would saturate at the larger factor, and be avoided like a dead one. */
 const slowdown = ({ hasShedding }: Surroundings = {}): number => (hasShedding ? 3 : 20);
+
+const restartTitle = (node: string, { downFor }: NodeCondition): string | undefined =>
+  downFor && `${node} restarts by itself after ${downFor}`;
 
 const RESTART = {
   id: 'restart',
@@ -103,6 +110,7 @@ export const FAULTS = {
     begin: {
       id: 'kill',
       label: (whom) => `Kill ${whom}`,
+      title: restartTitle,
       applies: ({ state }) => state !== 'crashed' && state !== 'unknown',
       commands: (nodes) => nodes.map((node) => ({ crash: { node, disk: 'keep' } })),
     },
@@ -131,8 +139,8 @@ export const FAULTS = {
     begin: {
       id: 'erase',
       label: () => 'Lose the disk',
-      title: (node) => `Kill ${node} and erase its disk`,
-      applies: ({ state }) => state !== 'unknown',
+      title: (node, it) => restartTitle(node, it) ?? `Kill ${node} and erase its disk`,
+      applies: ({ state, isMoving }) => state !== 'unknown' && !isMoving,
       commands: (nodes) => nodes.map((node) => ({ crash: { node, disk: 'lose' } })),
     },
     undo: RESTART,

@@ -31,6 +31,15 @@ export interface BoardRegions {
   tools: Region;
 }
 
+export interface BoardHooks {
+  /** Returns the action that follows a node's gossip, for its menu. */
+  followGossip?(node: string): (() => void) | false;
+  /** A card is about to send a request. */
+  onRequest?(): void;
+  /** Whether the run is about to be replaced by that of another place. */
+  isOpening?(): boolean;
+}
+
 export interface BoardView extends KeyHandler {
   readonly figure: {
     template(): TemplateResult;
@@ -45,9 +54,8 @@ export interface BoardView extends KeyHandler {
   readonly quorums: { r?: number; w?: number };
   /** Call it when the nodes have reported, or the selection has changed. */
   update(): void;
-  /** Makes a client's card show a request that it has not sent as it is. */
+  /** Makes a client's card show a request that was made for it. */
   showRequest(request: OpView): void;
-  openNode(index: number): void;
   screen(regions: BoardRegions): Screen;
   stop(): void;
 }

@@ -1,7 +1,8 @@
 /** What the visitor can do to the ring while the picture of gossip is open. */
 
-import type { GossipControls } from '../../ui/shop/gossip-ring';
-import type { Offer } from '../../ui/shop/health-panel';
+import type { RingPort } from '../../state/ring-port';
+import type { Offer } from '../../state/shop/situation';
+import type { GossipControls } from '../../ui/shop/gossip-page';
 import type { NodeAction } from '../../ui/view';
 import { type Frame, isAboutMembers } from './frame';
 import type { Player } from './player';
@@ -13,6 +14,7 @@ export class Interference {
   hasStoppedTraffic = false;
 
   constructor(
+    private readonly ring: RingPort,
     private readonly controls: GossipControls,
     private readonly player: Player,
   ) {}
@@ -45,12 +47,15 @@ export class Interference {
 
   /** Cuts off another data centre than the followed node's, or else a third of the nodes. */
   partition({ nodes, subject, faults, isReplay }: Frame): Offer | undefined {
-    const network = this.controls.network();
+    const { ring, controls } = this;
+    const isRefused = Object.values(ring.run.snap?.state.nodes ?? {}).some(
+      (it) => it.refusesFaults,
+    );
     const members = nodes.filter(({ hasLeft }) => !hasLeft);
     const others = members.filter(({ id }) => id !== subject.id);
-    if (!network || isReplay || others.length === 0) return undefined;
+    if (isRefused || controls.isInClass?.() || isReplay || others.length === 0) return undefined;
     if (faults.cuts.length > 0)
-      return { label: 'Reconnect', act: this.#watching(() => network.act({ reconnect: {} })) };
+      return { label: 'Reconnect', act: this.#watching(() => ring.act([{ reconnect: {} }])) };
     if (subject.absence) return undefined;
     const zone = others.findLast((it) => it.zone && it.zone !== subject.zone)?.zone;
     const side = zone
@@ -58,7 +63,7 @@ export class Interference {
       : others.slice(0, Math.ceil(others.length / 3));
     const from = side.map(({ name }) => name);
     const to = members.flatMap(({ name }) => (from.includes(name) ? [] : name));
-    const act = this.#watching(() => network.act({ cut: { from, to } }));
+    const act = this.#watching(() => ring.act([{ cut: { from, to } }]));
     return { label: zone ? `Cut ${zone} off` : 'Split the ring', act };
   }
 
@@ -69,7 +74,7 @@ export class Interference {
 
   #startTraffic(): void {
     this.hasStoppedTraffic = false;
-    this.controls.startTraffic();
+    this.ring.resumeTraffic();
   }
 
   #watching(act: () => unknown): () => unknown {

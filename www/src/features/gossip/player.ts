@@ -1,8 +1,8 @@
 /** Shows the frames of a topic one after another, and lets the user pause and step. */
 
 import { isSame } from '../../state/same';
+import type { GossipRecorder } from '../../state/shop/gossip';
 import { type GossipNode, isChange, type Position, type Topic } from '../../state/shop/gossip';
-import type { GossipRing } from '../../ui/shop/gossip-ring';
 import { type Frame, isAboutSilence } from './frame';
 import { SECOND_MS, Sequence } from './sequence';
 
@@ -64,7 +64,7 @@ export class Player {
   #linked: Position | undefined;
 
   constructor(
-    private readonly ring: GossipRing,
+    private readonly ring: GossipRecorder,
     private readonly host: PlayerHost,
   ) {}
 

@@ -1,13 +1,13 @@
 /** The picture of gossip takes the whole page, as a story does: the ring, a count and a sentence. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { App } from '../../state/app';
 import type { Clicker, KeyPress } from '../../state/keys';
+import type { RingPort } from '../../state/ring-port';
 import { isSame } from '../../state/same';
 import { type Detection, isChange, type Position, type Topic } from '../../state/shop/gossip';
+import type { Offer } from '../../state/shop/situation';
 import type { Screen } from '../../ui/mode';
-import type { GossipControls, GossipRing, GossipView } from '../../ui/shop/gossip-ring';
-import type { Offer } from '../../ui/shop/health-panel';
+import type { GossipControls, GossipView } from '../../ui/shop/gossip-page';
 import { countCard } from './curve';
 import { type Frame, isAboutMembers, isAboutSilence, suspecting } from './frame';
 import { Interference } from './interference';
@@ -34,12 +34,11 @@ export class GossipScreen implements GossipView {
   #detection: { failure: Topic; result: Omit<Detection, 'isLasting'> } | undefined;
 
   constructor(
-    private readonly app: Pick<App, 'run' | 'ui'>,
-    private readonly ring: GossipRing,
+    private readonly ring: RingPort,
     private readonly controls: GossipControls,
   ) {
-    const { ui } = app;
-    this.player = new Player(ring, {
+    const { ui } = ring;
+    this.player = new Player(ring.gossip, {
       isVisible: () => !globalThis.document?.hidden && !ui.place.page,
       changed: () => {
         this.#noteDetection();
@@ -50,8 +49,8 @@ export class GossipScreen implements GossipView {
         ui.say(error);
       },
     });
-    this.#interference = new Interference(controls, this.player);
-    this.#stage = new GossipStage(app, (node) => this.#interference.nodeActions(node));
+    this.#interference = new Interference(ring, controls, this.player);
+    this.#stage = new GossipStage(ring, (node) => this.#interference.nodeActions(node));
   }
 
   get topic(): Topic | null {
@@ -68,7 +67,7 @@ export class GossipScreen implements GossipView {
   get detection(): Detection | undefined {
     if (!this.#detection) return undefined;
     const { failure, result } = this.#detection;
-    return { ...result, isLasting: isSame(this.ring.latestFailure(result.about), failure) };
+    return { ...result, isLasting: isSame(this.ring.gossip.latestFailure(result.about), failure) };
   }
 
   open(topic?: Topic, position?: Position): void {
@@ -79,10 +78,10 @@ export class GossipScreen implements GossipView {
   close(isRunGone = false): void {
     if (!this.topic) return;
     this.player.stop();
-    this.ring.release();
+    this.ring.gossip.release();
     if (!isRunGone) this.#interference.end();
-    this.#interference = new Interference(this.controls, this.player);
-    this.app.ui.changed();
+    this.#interference = new Interference(this.ring, this.controls, this.player);
+    this.ring.ui.changed();
   }
 
   move(by: -1 | 1): void {
@@ -167,7 +166,7 @@ export class GossipScreen implements GossipView {
 
   #side(frame: Frame | undefined): TemplateResult {
     const { controls } = this;
-    const label = this.app.ui.isPhone ? 'Back' : `Back to the ${controls.home()}`;
+    const label = this.ring.ui.isPhone ? 'Back' : `Back to the ${controls.home()}`;
     return html`<aside class="story-side" aria-label="Gossip"><h2>${this.#topics()}</h2>
       ${frame ? countCard(frame) : nothing}
       ${button({ label, act: () => controls.exit() }, 'btn story-exit')}
@@ -175,13 +174,13 @@ export class GossipScreen implements GossipView {
   }
 
   #topics(): TemplateResult {
-    const { ring } = this;
+    const { gossip } = this.ring;
     const { topic } = this.player;
-    const heartbeats = ring
+    const heartbeats = gossip
       .nodes()
       .flatMap(({ name, hasLeft }): Topic[] => (hasLeft ? [] : [{ about: name }]));
     const shown = topic && !isChange(topic) ? { about: topic.about } : topic;
-    const known = heartbeats.concat(ring.latestChange() ?? []);
+    const known = heartbeats.concat(gossip.latestChange() ?? []);
     const topics = !shown || known.some((it) => isSame(it, shown)) ? known : [...known, shown];
     const choose = ({ target }: Event) =>
       this.open(topics[(target as HTMLSelectElement).selectedIndex]);

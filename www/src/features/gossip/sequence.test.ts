@@ -2,6 +2,7 @@
 
 import { expect, test } from 'vitest';
 import { Rng } from '../../../shared/rng.ts';
+import { SimulatedGossip } from '../../ports/simulated/gossip';
 import { pausedShop } from '../../state/paused-shop.test-support';
 import {
   EAST_CUT_OFF,
@@ -16,7 +17,6 @@ import { flawsOf } from './claims.test-support';
 import { curveOf } from './curve';
 import { suspecting } from './frame';
 import { Sequence } from './sequence';
-import { SimulatedGossip } from './simulated';
 import { labelOf, ruleOf, sentenceOf } from './words';
 
 const SLOW = 120_000;

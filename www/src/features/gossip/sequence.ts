@@ -13,8 +13,13 @@
 
 import type { GossipEvent, GossipRules } from '../../engine/types';
 import { Knowledge } from '../../state/gossip-knowledge';
-import type { GossipEntry, GossipNode, Recording, Topic } from '../../state/shop/gossip';
-import type { GossipRing } from '../../ui/shop/gossip-ring';
+import type {
+  GossipEntry,
+  GossipNode,
+  GossipRecorder,
+  Recording,
+  Topic,
+} from '../../state/shop/gossip';
 import { type Frame, frameOf, isComplete } from './frame';
 import { lastHeartbeatOf } from './last-heartbeat';
 import { Spread } from './spread';
@@ -45,7 +50,7 @@ export class Sequence {
   #hasEnded = false;
 
   constructor(
-    private readonly ring: GossipRing,
+    private readonly ring: GossipRecorder,
     readonly subject: GossipNode,
     readonly replay?: Topic['replay'],
     readonly from_ms = replay?.from_ms ?? ring.now(),

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { ref } from 'lit/directives/ref.js';
-import type { App } from '../../state/app';
+import type { RingPort } from '../../state/ring-port';
 import { isShop } from '../../state/shop/scenario';
 import { markKey } from '../../ui/mark-key';
 import type { Box } from '../../ui/ring/geometry';
@@ -32,7 +32,7 @@ export class GossipStage {
   #focused = '';
 
   constructor(
-    private readonly app: Pick<App, 'run' | 'ui'>,
+    private readonly app: Pick<RingPort, 'run' | 'ui'>,
     actions: (node: string) => NodeAction[],
   ) {
     this.#menu = new NodeMenu(app, actions);

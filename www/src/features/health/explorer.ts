@@ -1,12 +1,13 @@
 /** Connects the health panel and the outcomes to a simulated run. */
 
 import { nothing, type TemplateResult } from 'lit';
+import { offersFor } from '../../ports/simulated/repairs';
+import { situationOf } from '../../ports/simulated/situation';
 import type { App } from '../../state/app';
 import { failedRequests } from '../../state/shop/outcomes';
 import { isShop } from '../../state/shop/scenario';
 import type { Situation } from '../../state/shop/situation';
 import { briefPanel, type PanelContent, panel } from '../../ui/shop/health-panel';
-import { situationOf } from '../../ui/shop/health-situation';
 import { incidentSteps } from '../../ui/shop/incident-steps';
 import {
   gossipOffer,
@@ -17,7 +18,6 @@ import {
 } from '../../ui/shop/offers';
 import { type Examples, outcomesPanel } from '../../ui/shop/outcomes-panel';
 import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/shop/outcomes-words';
-import { offersFor } from '../../ui/shop/repairs';
 
 export { default as styles } from '../../ui/shop/health-panel.css?inline';
 

@@ -3,17 +3,17 @@
 import { expect, test } from 'vitest';
 import { Rng } from '../../../shared/rng.ts';
 import type { Snapshot } from '../../engine/protocol';
+import { offersFor } from '../../ports/simulated/repairs';
+import { situationOf } from '../../ports/simulated/situation';
 import { percent } from '../../state/shop/outcomes';
 import { type Config, SHOP, withPlacement } from '../../state/shop/scenario';
 import type { Situation } from '../../state/shop/situation';
 import { kill, randomCommand, randomSettings, restart, STOP } from '../../state/shop.test-support';
 import { openShop, replay } from '../../state/shop-runs';
 import { openApp } from '../../state/test-engine';
-import { situationOf } from '../../ui/shop/health-situation';
 import { caption, headline, reason } from '../../ui/shop/health-words';
 import { incidentSteps, repairNote } from '../../ui/shop/incident-steps';
 import { outcomeWords, periodOf } from '../../ui/shop/outcomes-words';
-import { offersFor } from '../../ui/shop/repairs';
 
 const stepsOf = (situation: Situation) =>
   incidentSteps(situation, null).map(

@@ -1,12 +1,12 @@
 /** The steps and the main button when an incident has several causes, on the real simulator. */
 
 import { expect, test } from 'vitest';
+import { offersFor } from '../../ports/simulated/repairs';
+import { situationOf } from '../../ports/simulated/situation';
 import { pausedShop } from '../../state/paused-shop.test-support';
 import { progressOf } from '../../state/shop/progress';
 import { EAST_CUT_OFF, kill, restart, STOP, traffic } from '../../state/shop.test-support';
-import { situationOf } from '../../ui/shop/health-situation';
 import { incidentSteps } from '../../ui/shop/incident-steps';
-import { offersFor } from '../../ui/shop/repairs';
 
 /** Plays each group of commands for six seconds. */
 async function after(groups, settings = {}) {

@@ -1,8 +1,8 @@
 import { expect, test } from 'vitest';
+import { situationOf } from '../../ports/simulated/situation';
 import { pausedShop } from '../../state/paused-shop.test-support';
 import type { Situation } from '../../state/shop/situation';
 import { HALVES, kill, restart } from '../../state/shop.test-support';
-import { situationOf } from '../../ui/shop/health-situation';
 import { caption, reason } from '../../ui/shop/health-words';
 import { incidentSteps } from '../../ui/shop/incident-steps';
 

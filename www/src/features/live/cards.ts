@@ -2,9 +2,9 @@
 
 import { HOSTS, type Member } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
+import type { PowerCuts } from '../../ports/real/power-cuts';
 import type { Zone } from '../../state/shop/zones';
-import type { Card } from '../../ui/shop/shop-ring';
-import type { PowerCuts } from './power-cuts';
+import type { Card } from '../../ui/shop/shop-page';
 
 /** A node that does not report stays where it last ran. */
 function placeOf(

@@ -1,16 +1,15 @@
 /** What a class needs of its live ring. */
 
-import type { Commands } from '../../live/acting/commands';
-import type { LiveRing } from '../../live/ring';
+import type { RealPort } from '../../ports/real/port';
 import type { ClassRing } from '../../state/classroom';
 import { CART } from '../../state/content/scenarios';
 import { forget } from '../../state/rings';
 import { KeyForm } from '../../ui/key-form/key-form';
-import { liveKeyRing } from './key-ring';
 
-export function classRing(ring: LiveRing, commands: Commands): ClassRing {
+export function classRing(port: RealPort): ClassRing {
+  const { ring, commands } = port;
   const draft = { key: CART, value: 'bread', via: '' };
-  const form = new KeyForm(liveKeyRing(ring, commands), { draft });
+  const form = new KeyForm(port, { draft, name: ring.ownName });
   return {
     run: ring.run,
     ui: ring.ui,

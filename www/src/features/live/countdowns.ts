@@ -1,15 +1,10 @@
 /** The faults that end by themselves, each with the time that it has left. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { FAULT_MS } from '../../../shared/observer/fault-time';
-import type { Commands } from '../../live/acting/commands';
+import { type Commands, FAULT_TIME } from '../../live/acting/commands';
 import { countdown, partitionOf, restartsAt } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
-import { count } from '../../state/text';
 import { clause, groupOf } from '../../ui/node-groups';
-
-/** How long a kill or a network partition with a time limit lasts, for people. */
-export const FAULT_TIME = count(FAULT_MS / 60_000, 'minute');
 
 /** Kills that end within this time share a row. */
 const TOGETHER_MS = 1_000;

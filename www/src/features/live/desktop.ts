@@ -1,8 +1,8 @@
 /** Opens a data centre's window: small, and beside the page, because a hidden page pauses its shoppers. */
 
+import type { Desktop } from '../../ports/real/power-cuts';
 import type { UiState } from '../../state/ui-state';
 import { windowAddress } from '../../ui/header';
-import type { Desktop } from './power-cuts';
 
 const [WIDTH, HEIGHT] = [340, 400];
 /** A window's title and address come on top of the height that it is given. */

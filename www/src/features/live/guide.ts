@@ -12,14 +12,18 @@ import type { LiveRing } from '../../live/ring';
 import { labelOf } from '../../narrator/first-words';
 import { markedSentenceOf } from '../../narrator/sentences';
 import type { Narration, Statement } from '../../narrator/statements';
+import type { HoldControls } from '../../ports/real/clock';
+import {
+  type Confirmations,
+  pendingRemovalText,
+  type Question,
+} from '../../ports/real/confirmations';
 import { tied } from '../../state/content/format';
 import { CART } from '../../state/content/scenarios';
 import { markNode } from '../../state/node-marks';
 import type { BoardView, Guidance } from '../../ui/board-view';
 import { mainButton } from '../../ui/main-button';
 import { withDiscs } from '../../ui/node-tag';
-import { type Confirmations, pendingRemovalText, type Question } from './confirmations';
-import type { HoldControls } from './hold-controls';
 import { duringHold } from './hold-words';
 import { blackoutOf, classCaption, isPassing, narrationOf, perform } from './narration';
 import { afterRecording } from './recording-words';

@@ -2,15 +2,15 @@
 
 import { nothing, type TemplateResult } from 'lit';
 import type { LiveRing } from '../../live/ring';
+import type { HoldControls } from '../../ports/real/clock';
+import type { Confirmations } from '../../ports/real/confirmations';
 import type { Clicker, KeyHandler, KeyPress } from '../../state/keys';
 import type { BoardView } from '../../ui/board-view';
 import { type KeyRow, keyPanel, type Settings } from '../../ui/keyhelp';
-import type { GossipView } from '../../ui/shop/gossip-ring';
-import type { ShopView } from '../../ui/shop/shop-ring';
+import type { GossipView } from '../../ui/shop/gossip-page';
+import type { ShopView } from '../../ui/shop/shop-page';
 import type { NodeAction } from '../../ui/view';
-import type { Confirmations } from './confirmations';
 import type { Guide } from './guide';
-import type { HoldControls } from './hold-controls';
 import type { StoryScreen } from './story-screen';
 import type { StressLink } from './stress-link';
 

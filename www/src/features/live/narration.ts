@@ -1,7 +1,6 @@
 /** Gives the narrator the facts of a live ring, and carries out the action that it offers. */
 
 import type { Timers } from '../../../shared/host/clock';
-import type { OpView } from '../../engine/types';
 import { type Commands, requestFrom, type Unrouted } from '../../live/acting/commands';
 import type { HoldPlan } from '../../live/acting/held-request';
 import { canHold } from '../../live/acting/ring-hold';
@@ -18,12 +17,12 @@ import {
   type Repaired,
   type Statement,
 } from '../../narrator/statements';
+import type { Question } from '../../ports/real/confirmations';
 import { CART } from '../../state/content/scenarios';
 import type { Detection } from '../../state/detection';
 import type { Mechanism } from '../../state/outlook/outlook';
 import type { Versioning } from '../../state/versions';
 import { focusOf } from '../../ui/ring/focus';
-import type { Question } from './confirmations';
 import { hasCutHandoff } from './recording-words';
 
 /** These tell of a request or a handoff in progress. */
@@ -69,13 +68,9 @@ export async function sendShown(
   ring: LiveRing,
   commands: Commands,
   request: Unrouted,
-  { onSent, ...plan }: HoldPlan & { onSent?(op: OpView): void } = {},
+  plan?: HoldPlan,
 ): Promise<void> {
-  const send = (clock?: Timers) => {
-    const sent = commands.request(request, clock);
-    onSent?.(sent.op);
-    return sent;
-  };
+  const send = (clock?: Timers) => commands.request(request, clock);
   if (canHold(ring)) await ring.hold(request.key, send, plan);
   else send();
 }

@@ -3,19 +3,19 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { areSame, DEFAULT_SETTINGS, settingsText } from '../../../shared/ring-settings';
 import { writeLink } from '../../engine/link';
-import type { Commands } from '../../live/acting/commands';
+import { type Commands, FAULT_TIME } from '../../live/acting/commands';
 import { HOSTS, type Host, type Member, partitionOf } from '../../live/observing/members';
 import { transportsOf } from '../../live/observing/transports';
 import type { LiveRing } from '../../live/ring';
+import { needsDots } from '../../state/dots';
 import { zoneNames } from '../../state/shop/scenario';
 import { placeAddress } from '../../ui/header';
-import { needsDots } from '../../ui/ring/label-statements';
 import { tintsOf } from '../../ui/ring/turns';
 import { panel } from '../../ui/shop/health-panel';
 import { headline, reason } from '../../ui/shop/health-words';
 import { modelSentence } from '../../ui/shop/outcomes-words';
 import { tintOf } from '../../ui/tint';
-import { countdowns, FAULT_TIME } from './countdowns';
+import { countdowns } from './countdowns';
 import { problems } from './problems';
 import { healthOf, shoppersButton } from './shop-widgets';
 

@@ -7,9 +7,9 @@ import { EXPIRED, LIMIT_MINUTES, type Shoppers } from '../../live/acting/shopper
 import { CARTS } from '../../live/observing/carts';
 import type { LiveExample } from '../../live/observing/examples';
 import type { LiveRing } from '../../live/ring';
-import type { Situation } from '../../state/shop/situation';
+import type { Offer, Situation } from '../../state/shop/situation';
 import { hasManual } from '../../ui/manual';
-import type { Offer, PanelContent } from '../../ui/shop/health-panel';
+import type { PanelContent } from '../../ui/shop/health-panel';
 import { incidentSteps } from '../../ui/shop/incident-steps';
 import { type Examples, outcomesPanel } from '../../ui/shop/outcomes-panel';
 import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/shop/outcomes-words';

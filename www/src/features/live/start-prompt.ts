@@ -2,8 +2,8 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { StartProgress } from '../../live/hosting/start-progress';
+import type { Prompt } from '../../state/shop/situation';
 import { clause } from '../../ui/node-groups';
-import type { Prompt } from '../../ui/shop/shop-ring';
 import { smallerSize } from './ring-sizes';
 
 type Counts = Pick<StartProgress, 'total' | 'running' | 'connected'>;

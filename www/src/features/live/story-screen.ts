@@ -7,7 +7,7 @@ import type { LiveRing } from '../../live/ring';
 import type { Clicker } from '../../state/keys';
 import type { Topic } from '../../state/shop/gossip';
 import type { Screen } from '../../ui/mode';
-import type { GossipView } from '../../ui/shop/gossip-ring';
+import type { GossipView } from '../../ui/shop/gossip-page';
 import { storyCaption } from '../../ui/story-caption';
 
 export class StoryScreen {

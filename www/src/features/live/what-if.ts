@@ -6,8 +6,8 @@ import { isWatched } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
 import { Cart } from '../../narrator/cart';
 import type { Narration, Statement } from '../../narrator/statements';
+import type { Question } from '../../ports/real/confirmations';
 import { listOf } from '../../state/name-lists';
-import type { Question } from './confirmations';
 import { perform } from './narration';
 
 /** With these, Ann has seen the cart as it is, and nothing is open. */

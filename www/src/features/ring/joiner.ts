@@ -4,8 +4,8 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { positionOf } from '../../../shared/position-labels.ts';
 import { tokensOf } from '../../../shared/positions.ts';
 import type { App } from '../../state/app';
+import { obstacleTo } from '../../state/obstacles';
 import { Planner } from '../../state/planner';
-import { joinObstacle } from '../../state/shop/zones';
 import { numberForEngine } from '../../state/typed-number';
 import { typedPosition } from '../../state/typed-position';
 import { planned } from '../../ui/moves';
@@ -85,7 +85,8 @@ export class Joiner {
   #tokens(): { tokens?: number[]; error?: string } {
     const { snap, labels } = this.#app.run;
     const text = this.#position.trim();
-    if (snap && joinObstacle(snap.ring)) return { error: joinObstacle(snap.ring) };
+    const error = obstacleTo(this.#app, [this.#command()]);
+    if (error) return { error };
     if (!snap || !this.#isNumbered) return {};
     // The middle of a range on a scaled ring has no number to show.
     if (!text) return labels ? { error: 'Enter the position of its token.' } : {};

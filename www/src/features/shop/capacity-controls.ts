@@ -2,9 +2,12 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
+import { obstacleTo } from '../../state/obstacles';
+import type { RingPort } from '../../state/ring-port';
 import { RUSH } from '../../state/shop/scenario';
+import type { ShopSituation } from '../../state/shop/situation';
 import { shoppersOf } from '../../state/shop/traffic';
-import type { ShopPage, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
+import type { ShopPage } from '../../ui/shop/shop-page';
 import { growth, type Scaling, shrinkage } from './scaling';
 
 /** The slider's stops, in requests a second. */
@@ -22,7 +25,7 @@ export class CapacityControls {
   #isScaling = false;
 
   constructor(
-    private readonly ring: ShopRing,
+    private readonly ring: RingPort,
     private readonly page: ShopPage,
   ) {}
 
@@ -43,7 +46,8 @@ export class CapacityControls {
         >rush</span></div>`;
   }
 
-  #button({ label, commands, obstacle }: Scaling): TemplateResult {
+  #button({ label, commands, ...plan }: Scaling): TemplateResult {
+    const obstacle = obstacleTo(this.ring, commands) || plan.obstacle;
     const press = async () => {
       if (obstacle) return this.page.say(obstacle);
       if (this.#isScaling) return;

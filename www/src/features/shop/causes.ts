@@ -3,13 +3,14 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Command } from '../../engine/actions';
 import { FAULTS } from '../../state/faults';
+import type { RingPort } from '../../state/ring-port';
+import type { Offer, ShopSituation } from '../../state/shop/situation';
 import { shoppersOf } from '../../state/shop/traffic';
 import { asZones, cutOff, reconnections, type Zone } from '../../state/shop/zones';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
 import { markIcon } from '../../ui/marks';
-import type { Offer } from '../../ui/shop/health-panel';
 import { modelSentence } from '../../ui/shop/outcomes-words';
-import type { Card, ShopRing, ShopSituation, ShopWidgets } from '../../ui/shop/shop-ring';
+import type { Card, ShopPage, ShopWidgets } from '../../ui/shop/shop-page';
 import { shapeClass, tintOf } from '../../ui/tint';
 
 /** The page's own parts of "More actions". */
@@ -38,7 +39,7 @@ export function zoneActions(
   ];
 }
 
-function card(ring: ShopRing, situation: ShopSituation, zone: Card): TemplateResult {
+function card(ring: RingPort, situation: ShopSituation, zone: Card): TemplateResult {
   const { name, nodes, place, absence, offers = [] } = zone;
   const down = new Set(situation.report.health.outstanding.down);
   const up = nodes.filter((node) => !down.has(node)).length;
@@ -67,7 +68,7 @@ function card(ring: ShopRing, situation: ShopSituation, zone: Card): TemplateRes
     html`<button class="btn" @click=${act}>${label}</button>`;
   const offerKill = ({ target }: Event) => {
     const victim = nodes.find((node) => !down.has(node));
-    if (victim && (target as HTMLDetailsElement).open) ring.can.expectKill?.(victim);
+    if (victim && (target as HTMLDetailsElement).open) ring.expectKill?.(victim);
   };
   return html`<li class=${isCutOff ? 'is-cut-off' : ''}>
     <details class="zone-card ${trouble ? 'has-fault' : ''}" @toggle=${offerKill} @focusout=${closeOnBlur} @keydown=${keys}>
@@ -79,7 +80,13 @@ function card(ring: ShopRing, situation: ShopSituation, zone: Card): TemplateRes
     </details></li>`;
 }
 
-function rareActions(ring: ShopRing, widgets: Tools, model: string): TemplateResult {
+function rareActions(
+  ring: RingPort,
+  page: ShopPage,
+  widgets: Tools,
+  model: string,
+): TemplateResult {
+  const { startOver } = ring;
   const placement = ring.can.switchPlacement?.();
   const title = 'Replay this run with the other placement (§4.2)';
   const closeForm = ({ target }: Event) =>
@@ -88,24 +95,25 @@ function rareActions(ring: ShopRing, widgets: Tools, model: string): TemplateRes
     ${widgets.tools(['cut', 'add', 'heal'])}
     <div class="button-row">
       ${placement && html`<button class="btn" title=${title} @click=${placement.act}>${placement.label}</button>`}
-      ${ring.startOver && html`<button class="btn" @click=${ring.startOver}>Start over</button>`}
-      ${ring.can.compare && ring.can.otherShop?.()}</div>
+      ${startOver && html`<button class="btn" @click=${() => startOver().catch(page.say)}>Start over</button>`}
+      ${page.compare && page.otherShop?.()}</div>
     ${model && html`<p class="shop-model">${model}</p>`} ${widgets.checks?.()}</details>`;
 }
 
 export function causes(
-  ring: ShopRing,
+  ring: RingPort,
+  page: ShopPage,
   situation: ShopSituation,
   widgets: Tools,
   capacity: TemplateResult,
 ): TemplateResult {
   const { zones = [], actions } = situation;
-  const { hosts } = ring.can;
+  const { hosts } = page;
   const cards = hosts?.cards() ?? zones;
   const model = modelSentence(shoppersOf(actions), zones.length);
   return html`<section class="causes" aria-label="Causes">
     <h2 class=${zones.length > 0 ? 'unseen' : ''}>${zones.length > 0 ? 'Data centres' : hosts ? 'Hosts' : 'One data centre'}</h2>
     ${cards.length > 0 ? html`<ul class="zone-list">${cards.map((zone) => card(ring, situation, zone))}</ul>` : nothing}
     ${hosts?.activity()}
-    ${capacity} ${rareActions(ring, widgets, hosts ? '' : model)}</section>`;
+    ${capacity} ${rareActions(ring, page, widgets, hosts ? '' : model)}</section>`;
 }

@@ -1,31 +1,32 @@
 /** The shop's panels during the demonstration, whose question replaces the things to try. */
 
 import { nothing, type TemplateResult } from 'lit';
-import type { UiState } from '../../state/ui-state';
+import type { RingPort } from '../../state/ring-port';
+import type { Prompt, ShopSituation } from '../../state/shop/situation';
 import type { Screen, Widgets } from '../../ui/mode';
-import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
+import type { ShopPage } from '../../ui/shop/shop-page';
 import type { Demonstration } from './demonstration';
 import { ShopPanels } from './panels';
 import { questionPanel } from './question-panel';
 
 export class DemonstrationPanels extends ShopPanels {
   constructor(
-    private readonly shop: ShopRing,
+    ring: RingPort,
     page: ShopPage,
     private readonly demonstration: Demonstration,
-    private readonly ui: UiState,
   ) {
-    super(shop, page);
+    super(ring, page);
   }
 
   override question(): TemplateResult | null {
-    const { demonstration, shop, ui } = this;
-    return demonstration.isOnDetour ? null : questionPanel(demonstration, shop, ui);
+    const { demonstration, ring, page } = this;
+    return demonstration.isOnDetour ? null : questionPanel(demonstration, ring, page);
   }
 
   /** Leaves the picture and the question. A story that the teacher has opened keeps its own screen. */
   override arrange(screen: Screen, widgets: Widgets): Screen {
-    const { demonstration, ui } = this;
+    const { demonstration } = this;
+    const { ui } = this.ring;
     const { hasPicture, isFolded } = demonstration;
     if (widgets.isEditing || (ui.stories?.isOpen ? !hasPicture : !isFolded)) return screen;
     return {

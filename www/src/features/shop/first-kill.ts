@@ -1,9 +1,10 @@
 /** After the first kill, the main button leads to a second, a sloppy write, and failure detection. */
 
 import { FAULTS } from '../../state/faults';
+import type { RingPort } from '../../state/ring-port';
+import type { Offer, ShopSituation } from '../../state/shop/situation';
 import { shoppersOf } from '../../state/shop/traffic';
-import type { Offer } from '../../ui/shop/health-panel';
-import type { ShopPage, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
+import type { ShopPage } from '../../ui/shop/shop-page';
 import { KILL } from './tasks';
 
 const STEPS = ['neighbour', 'write', 'detection'] as const;
@@ -38,7 +39,7 @@ export class FirstKill {
   #offered: Step | undefined;
 
   constructor(
-    private readonly ring: ShopRing,
+    private readonly ring: RingPort,
     private readonly page: ShopPage,
   ) {}
 
@@ -69,7 +70,7 @@ export class FirstKill {
   }
 
   #offer(step: Step, situation: ShopSituation): Offer | undefined {
-    const pictures = this.ring.can.pictures?.();
+    const pictures = this.page.pictures?.();
     if (step === 'detection') return pictures && { label: 'Who noticed?', act: pictures.detection };
     if (!shoppersOf(situation.actions)?.requests_per_second) return undefined;
     if (step === 'write') {

@@ -10,5 +10,5 @@ export const LIVE_WRITE: Task = {
     commands: () => [],
   }),
   isBegun: (situation) => only(situation, ({ kind }) => kind === 'kill').length > 0,
-  result: (_situation, _earlier, can) => can?.pictures?.()?.liveWrite?.result ?? '',
+  result: (_situation, _earlier, pictures) => pictures?.liveWrite?.result ?? '',
 };

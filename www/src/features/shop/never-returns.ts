@@ -4,10 +4,10 @@ import { plural } from '../../../shared/prose.ts';
 import { nodeOf, ROUNDING_MS } from '../../engine/actions';
 import type { RunAction } from '../../engine/types';
 import { FAULTS } from '../../state/faults';
-import type { Situation } from '../../state/shop/situation';
+import type { RingPort } from '../../state/ring-port';
+import type { Prompt, ShopSituation, Situation } from '../../state/shop/situation';
 import { count } from '../../state/text';
 import { elapsed, everyKey } from '../../ui/shop/health-words';
-import type { Prompt, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
 import { someNode, type Task } from './tasks';
 
 /** Far longer than any failure detection or repair takes. */
@@ -40,7 +40,7 @@ export const NEVER_RETURNS: Task = {
 };
 
 /** Returns the sentence and the main button for as long as the dead node is a member. */
-export function whileAbsent(ring: ShopRing, situation: ShopSituation): Prompt | undefined {
+export function whileAbsent(ring: RingPort, situation: ShopSituation): Prompt | undefined {
   const kill = lastKill(situation);
   const { clock } = ring.can;
   if (!kill || kill.to_ms !== undefined || !clock) return undefined;

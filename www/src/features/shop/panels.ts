@@ -2,13 +2,15 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { OpView } from '../../engine/types';
+import type { RingPort } from '../../state/ring-port';
 import { failedChanges } from '../../state/shop/outcomes';
+import type { Offer, Prompt, ShopSituation } from '../../state/shop/situation';
 import { isUnderLoad } from '../../state/shop/traffic';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
 import type { Screen, Widgets } from '../../ui/mode';
-import { type Offer, statusCard } from '../../ui/shop/health-panel';
+import { statusCard } from '../../ui/shop/health-panel';
 import { headline } from '../../ui/shop/health-words';
-import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
+import type { ShopPage } from '../../ui/shop/shop-page';
 import { sign } from '../../ui/sign';
 import { statement } from '../../ui/statement';
 import { CapacityControls } from './capacity-controls';
@@ -26,9 +28,11 @@ export class ShopPanels {
   #announced = '';
 
   constructor(
-    private readonly ring: ShopRing,
-    private readonly page: ShopPage,
+    protected readonly ring: RingPort,
+    protected readonly page: ShopPage,
   ) {
+    const { keyForm } = page;
+    ring.ui.keySide = () => (keyForm.isOpen ? keyForm.client.side : undefined);
     this.things = new ThingsToTry(ring, page);
     this.#capacity = new CapacityControls(ring, page);
   }
@@ -41,9 +45,9 @@ export class ShopPanels {
     const situation = this.ring.situation();
     if (!situation) return;
     this.things.observe(situation);
-    const { expectKill } = this.ring.can;
-    const victim = expectKill && this.prompt(situation)?.offer?.kills;
-    if (victim) expectKill(victim);
+    const isWanted = this.ring.expectKill && !this.page.isCovered?.();
+    const victim = isWanted && this.prompt(situation)?.offer?.kills;
+    if (victim) this.ring.expectKill?.(victim);
     const { word, title, loss } = headline(situation);
     const status = [title, loss && 'with a loss'].filter(Boolean).join(', ');
     if (status === this.#announced) return;
@@ -58,7 +62,7 @@ export class ShopPanels {
 
   /** Only the simulator can compare designs, so a real ring leads there. */
   compareButton(): unknown {
-    const { compare, otherShop } = this.ring.can;
+    const { compare, otherShop } = this.page;
     return compare
       ? html`<button class="btn to-designs" @click=${compare.open}>Compare designs</button>`
       : otherShop?.();
@@ -67,7 +71,7 @@ export class ShopPanels {
   /** A phone's first tab has this in place of the health panel. */
   status(): TemplateResult | null {
     const situation = this.ring.situation();
-    const { gossip } = this.ring.can.pictures?.() ?? {};
+    const { gossip } = this.page.pictures?.() ?? {};
     const button = gossip && html`<button class="quiet" @click=${gossip}>Follow gossip</button>`;
     return situation && statusCard(situation, 'brief one-line', button);
   }
@@ -76,21 +80,21 @@ export class ShopPanels {
     const situation = this.ring.situation();
     if (!situation) return null;
     const controls = html`${this.#capacity.template(situation)} ${hasKeyButton ? this.keyButton() : nothing}`;
-    return causes(this.ring, situation, tools, controls);
+    return causes(this.ring, this.page, situation, tools, controls);
   }
 
   keyButton(): TemplateResult | null {
-    return this.page.isWatching() ? null : this.ring.keyForm.button();
+    return this.page.isWatching() ? null : this.page.keyForm.button();
   }
 
   /** Returns null while the form for a visitor's key is closed. */
   keyPanel(): TemplateResult | null {
-    return this.ring.keyForm.isOpen ? this.ring.keyForm.panel() : null;
+    return this.page.keyForm.isOpen ? this.page.keyForm.panel() : null;
   }
 
   /** Opens that form with a merge of the siblings that a get has returned. */
   merge(get: OpView): void {
-    this.ring.keyForm.proposeMerge(get);
+    this.page.keyForm.proposeMerge(get);
   }
 
   /** Returns what replaces the caption and the timeline. Only the demonstration has that. */
@@ -106,14 +110,14 @@ export class ShopPanels {
   /** Returns null until there is something to say. */
   prompt(situation = this.ring.situation()): Prompt | null {
     const { ring, page, things } = this;
-    const { hosts } = ring.can;
+    const { hosts } = page;
     const interruption = hosts?.interruption();
     const prompt =
       interruption ?? (situation && whileWatching(ring, page, situation, things.prompt(situation)));
     if (!prompt) return null;
     const undos = ring.undos().filter(({ label }) => label !== prompt.offer?.label);
     let { text } = prompt;
-    if (ring.keyForm.isOpen && (!interruption || prompt.idleNote)) text = ring.keyForm.account;
+    if (page.keyForm.isOpen && (!interruption || prompt.idleNote)) text = page.keyForm.account;
     else if (prompt.idleNote && situation && headline(situation).word === 'Recovered')
       text = `${sentenceOf(situation)} ${prompt.idleNote}`;
     return { ...prompt, undos, text: hosts?.introduce(text) ?? text };
@@ -163,6 +167,6 @@ export class ShopPanels {
     const titles = new Set([...tasks.map(({ title }) => title), ...things.results.keys()]);
     return html`<details class="task-menu" @focusout=${closeOnBlur} @keydown=${keys}>
       <summary class="quiet">Try ${tasks.indexOf(current) + 1} of ${tasks.length}<i class="caret"></i></summary>
-      <div tabindex="-1" @click=${close}>${[...titles].map(entry)} ${this.ring.can.otherShop?.()}</div></details>`;
+      <div tabindex="-1" @click=${close}>${[...titles].map(entry)} ${this.page.otherShop?.()}</div></details>`;
   }
 }

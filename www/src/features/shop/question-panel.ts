@@ -2,11 +2,12 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { tied } from '../../state/content/format';
+import type { RingPort } from '../../state/ring-port';
+import type { Offer } from '../../state/shop/situation';
 import { PATH } from '../../state/teaching';
 import type { UiState } from '../../state/ui-state';
 import { hasManual, MANUAL, manualLink } from '../../ui/manual';
-import type { Offer } from '../../ui/shop/health-panel';
-import type { ShopRing } from '../../ui/shop/shop-ring';
+import type { ShopPage } from '../../ui/shop/shop-page';
 import { sign } from '../../ui/sign';
 import { statement } from '../../ui/statement';
 import type { Demonstration } from './demonstration';
@@ -38,14 +39,15 @@ const button = (offer: Offer | undefined, look: string): unknown =>
 /** The main button stays one element, to keep the focus. */
 export function questionPanel(
   demonstration: Demonstration,
-  ring: ShopRing,
-  ui: UiState,
+  ring: RingPort,
+  page: ShopPage,
 ): TemplateResult {
+  const { ui } = ring;
   const { asked, offer, isBusy, reason, details, rush } = demonstration;
   const number = asked ? PATH.indexOf(asked.id) + 1 : 0;
   const summary = asked ? undefined : summaryOf(ui.teaching.question?.id, ring.situation());
-  const endings = html`<p class="endings">${button(rush, 'btn')} ${ring.can.otherShop?.()}
-    <button class="btn" @click=${ring.startOver}>Start over</button></p>`;
+  const endings = html`<p class="endings">${button(rush, 'btn')} ${page.otherShop?.()}
+    <button class="btn" @click=${() => ring.startOver?.().catch(ui.say)}>Start over</button></p>`;
   const result = html`<p data-testid="sentence" data-announce>${statement(reason ?? summary?.text ?? '')}</p>`;
   const main = html`<button class="go shop-action" ?data-announce=${Boolean(offer)} aria-disabled=${!offer}
     @click=${() => offer?.act()}>${offer?.label ?? 'Replaying…'}</button>`;

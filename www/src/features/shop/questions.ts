@@ -9,12 +9,12 @@ import { FAULTS } from '../../state/faults';
 import { failedChanges, type Share, staleReads } from '../../state/shop/outcomes';
 import { hintsFor } from '../../state/shop/progress';
 import { RUSH } from '../../state/shop/scenario';
+import type { ShopSituation } from '../../state/shop/situation';
 import { gossipBookmark } from '../../state/shop/stories';
 import { cutOff } from '../../state/shop/zones';
 import { type Framing, PATH, type QuestionId, type RunAnswer } from '../../state/teaching';
 import { count, figure } from '../../state/text';
 import { elapsed } from '../../ui/shop/health-words';
-import type { ShopSituation } from '../../ui/shop/shop-ring';
 
 type Deps = Pick<App, 'run' | 'ui'>;
 

@@ -1,11 +1,10 @@
 /** What the shop says about a rush, and about the nodes that were added or removed. */
 
 import { percent } from '../../state/shop/outcomes';
-import type { Situation } from '../../state/shop/situation';
+import type { ShopSituation, Situation } from '../../state/shop/situation';
 import { measuredSizes, presentSize } from '../../state/shop/traffic';
 import { count } from '../../state/text';
 import { isOverloaded, memberCount } from '../../ui/shop/health-words';
-import type { ShopSituation } from '../../ui/shop/shop-ring';
 
 const SIZES_NAMED = 5;
 

@@ -2,13 +2,14 @@
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Sim } from '../../../pkg/dynamo_playground.js';
+import { simulatedPort } from '../../ports/simulated/port';
+import { situationOf } from '../../ports/simulated/situation';
 import { pausedShop } from '../../state/paused-shop.test-support';
 import { servedRequests } from '../../state/shop/outcomes';
 import { RUSH, SHOP, withPlacement } from '../../state/shop/scenario';
 import { servedShare } from '../../state/shop/traffic';
 import { EAST_CUT_OFF, kill, traffic } from '../../state/shop.test-support';
 import { replay } from '../../state/shop-runs';
-import { situationOf } from '../../ui/shop/health-situation';
 import { headline } from '../../ui/shop/health-words';
 import { incidentSteps } from '../../ui/shop/incident-steps';
 import { scalingResult } from './rush-words';
@@ -191,7 +192,9 @@ test('nodes are added beside the fullest, removed, added again, and replayed', a
   for (const isVirtual of [true, false]) await replay(app, withPlacement(SHOP.config, isVirtual));
   await app.playback.pause();
   await play(100, EAST_CUT_OFF);
-  expect(growth(situationOf(app.run)).obstacle).toContain('partition');
+  const { kept } = app.run;
+  await simulatedPort(app).act(growth(situationOf(app.run)).commands);
+  expect([app.ui.notice, app.run.kept]).toEqual([expect.stringContaining('partition'), kept]);
 });
 
 test('with the traffic off, heartbeats reveal a kill, and the step is not called gossip', async () => {

@@ -3,14 +3,14 @@
 import type { Command } from '../../engine/actions';
 import { hasLeft } from '../../engine/members';
 import type { RingNode } from '../../engine/types';
+import type { ShopSituation } from '../../state/shop/situation';
 import { count } from '../../state/text';
 import { freeName } from '../../ui/names';
-import type { ShopSituation } from '../../ui/shop/shop-ring';
 
 export interface Scaling {
   label: string;
   commands: Command[];
-  /** Why it is not possible now. Empty if it is. */
+  /** Why the shop has no such plan now. Empty if it has. The ring may still object to it. */
   obstacle: string;
 }
 
@@ -73,7 +73,6 @@ export function growth(shop: Shop): Scaling {
     return { join: { name, via, zone: zone || undefined, tokens: range && [range.token] } };
   });
   const obstacle =
-    (ring.cuts.length > 0 && 'End the network partition first.') ||
     (commands.some(({ join }) => !join?.via) && 'Restart a node in each data centre first.') ||
     (shop.room === undefined &&
       groups.flatMap(({ added }) => added).length >= ADDED_MAX &&

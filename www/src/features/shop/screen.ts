@@ -2,7 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { detailsColumn, guideColumn, type Region, type Screen, standardTabs } from '../../ui/mode';
-import type { ShopWidgets } from '../../ui/shop/shop-ring';
+import type { ShopWidgets } from '../../ui/shop/shop-page';
 import { textScale } from '../../ui/text-scale';
 import type { ShopPanels } from './panels';
 

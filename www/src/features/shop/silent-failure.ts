@@ -2,10 +2,11 @@
 
 import { nodeOf } from '../../engine/actions';
 import { FAULTS } from '../../state/faults';
+import type { RingPort } from '../../state/ring-port';
 import type { Detection } from '../../state/shop/gossip';
-import type { Situation } from '../../state/shop/situation';
+import type { Prompt, ShopSituation, Situation } from '../../state/shop/situation';
 import { count } from '../../state/text';
-import type { Prompt, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
+import type { ShopPage } from '../../ui/shop/shop-page';
 import { only, someNode, type Task } from './tasks';
 
 /** Returns the node of an incident that consists of one kill. */
@@ -31,18 +32,19 @@ export const SILENT_FAILURE: Task = {
     kills: someNode(situation),
   }),
   isBegun: (situation) => killedNode(situation) !== undefined,
-  result: (_situation, _earlier, can) => findingsText(can?.pictures?.()?.findings),
+  result: (_situation, _earlier, pictures) => findingsText(pictures?.findings),
 };
 
 /** Returns the sentence and the main button in the shop, for as long as the node is down. */
 export function whileSilent(
-  ring: ShopRing,
+  ring: RingPort,
+  page: ShopPage,
   situation: ShopSituation,
   usual: string,
 ): Prompt | undefined {
   const node = killedNode(situation);
   if (!node || !situation.crashed.includes(node)) return undefined;
-  const { findings } = ring.can.pictures?.() ?? {};
+  const { findings } = page.pictures?.() ?? {};
   const found = findings?.isLasting && findingsText(findings);
   return { text: found ? `${node} is down. ${found}` : usual, offer: ring.repairs()[0] };
 }

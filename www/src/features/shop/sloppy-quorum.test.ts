@@ -11,7 +11,7 @@ import { tabMemory } from '../../state/tab-memory';
 import { reason } from '../../ui/shop/health-words';
 import { neighbourToKill } from './first-kill';
 import { KILL } from './tasks';
-import { openedShop, QUIET_PAGE } from './test-support';
+import { openedShop } from './test-support';
 import { ThingsToTry } from './things-to-try';
 import { SIMULATED_TICKS } from './ticks';
 import { savedText } from './words';
@@ -175,12 +175,12 @@ test('the neighbour shares preference lists, and is offered only where it decide
 test(
   'the first thing to try goes on to two nodes, and its tick says so',
   async () => {
-    const { ring, things, press, play, prompt, situation } = await openedShop();
+    const { ring, page, things, press, play, prompt, situation } = await openedShop();
     await press('Kill E', 5000);
     expect(prompt().text + things.results.get(KILL.title)).not.toContain('quorum');
     const ticks = JSON.stringify(Object.fromEntries(things.results));
     tabMemory().store = { getItem: () => ticks, setItem() {} };
-    const reloaded = new ThingsToTry(ring, { ...QUIET_PAGE, resultsKey: SIMULATED_TICKS });
+    const reloaded = new ThingsToTry(ring, { ...page, resultsKey: SIMULATED_TICKS });
     tabMemory().store = null;
     expect(reloaded.results.has(KILL.title)).toBe(true);
     expect(reloaded.prompt(situation()).offer.label).toBe('Kill F too');
@@ -218,9 +218,9 @@ test(
 test(
   'a visitor’s key that nothing repairs is not counted as a cart',
   async () => {
-    const { app, ring, play, situation } = await openedShop({ anti_entropy: false });
+    const { app, page, play, situation } = await openedShop({ anti_entropy: false });
     await play(1000, traffic(0));
-    await ring.keyForm.client.send('put', 'pet', 'otter');
+    await page.keyForm.client.send('put', 'pet', 'otter');
     await play(1000);
     const replica = app.run.nodeName(app.run.snap.key.walk[0].node);
     await play(5000, kill(replica, 'lose'), restart(replica));

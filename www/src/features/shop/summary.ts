@@ -1,10 +1,10 @@
 /** The conclusions of the demonstration and of its rush. */
 
 import { percent } from '../../state/shop/outcomes';
+import type { ShopSituation } from '../../state/shop/situation';
 import { measuredSizes } from '../../state/shop/traffic';
 import type { QuestionId } from '../../state/teaching';
 import { count } from '../../state/text';
-import type { ShopSituation } from '../../ui/shop/shop-ring';
 
 interface Summary {
   title: string;

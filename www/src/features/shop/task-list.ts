@@ -1,8 +1,10 @@
 /** Chooses the things to try by what a ring can do, and adapts them where it can do less or more. */
 
+import type { Abilities } from '../../state/ring-port';
+import type { ShopSituation } from '../../state/shop/situation';
 import { count } from '../../state/text';
 import { hasLostDisk, memberCount } from '../../ui/shop/health-words';
-import type { Abilities, ShopSituation } from '../../ui/shop/shop-ring';
+import type { Pictures } from '../../ui/shop/shop-page';
 import { LIVE_WRITE } from './live-write';
 import { NEVER_RETURNS } from './never-returns';
 import { growth } from './scaling';
@@ -59,7 +61,11 @@ const LOSE_ANY_DISK: Task = {
   result: (situation) => (LOSE_CART.isBegun(situation) ? LOSE_CART : LOSE_DISK).result(situation),
 };
 
-export function tasksFor(situation: ShopSituation, can: Abilities): readonly Task[] {
+export function tasksFor(
+  situation: ShopSituation,
+  can: Abilities,
+  pictures?: Pictures,
+): readonly Task[] {
   const { zones = [], powerCuts, room = 0, refusingFaults = [] } = situation;
   const mayKill = refusingFaults.length < Math.max(1, memberCount(situation));
   const mayGrow = room >= Math.max(1, zones.length) || ADD_NODES.isBegun(situation);
@@ -71,7 +77,7 @@ export function tasksFor(situation: ShopSituation, can: Abilities): readonly Tas
   // Only a run that can be rewound invites a loss.
   const ofDisks = can.clock ? [LOSE_DISK, ...ofAbsence, LOSE_CART] : [LOSE_ANY_DISK];
   const hasHeartbeats = situation.settings.failure_detection === 'gossip';
-  const showsGossip = hasHeartbeats && memberCount(situation) > 1 && can.pictures?.();
+  const showsGossip = hasHeartbeats && memberCount(situation) > 1 && pictures;
   return [
     ...(powerCuts?.server ? [STOP_SERVER] : []),
     ...(mayKill ? [KILL] : []),
@@ -81,6 +87,6 @@ export function tasksFor(situation: ShopSituation, can: Abilities): readonly Tas
     ...(can.setTraffic && situation.report.load ? [SERVE_RUSH] : []),
     ...(!can.setTraffic && (mayGrow || !mayKill) ? [ADD_NODES] : []),
     ...(mayKill ? ofDisks : []),
-    ...(can.pictures?.()?.liveWrite ? [LIVE_WRITE] : []),
+    ...(pictures?.liveWrite ? [LIVE_WRITE] : []),
   ];
 }

@@ -8,7 +8,7 @@ import { EAST_CUT_OFF, HALVES, kill, restart } from '../../state/shop.test-suppo
 import { largeNumber } from '../../ui/ring/large-number';
 import { zoneActions } from './causes';
 import { NEVER_RETURNS } from './never-returns';
-import { QUIET_PAGE, openedShop as shop } from './test-support';
+import { openedShop as shop } from './test-support';
 import { ThingsToTry } from './things-to-try';
 import { whileWatching } from './watched-recovery';
 import { costText } from './words';
@@ -148,7 +148,7 @@ test('a data centre’s menu ends its own faults, and no others', async () => {
 
 test('a ring without a clock, a table and a traffic control is offered none of them', async () => {
   const { ring, play, situation } = await shop();
-  const things = new ThingsToTry({ ...ring, can: {} }, QUIET_PAGE);
+  const things = new ThingsToTry(Object.assign(ring, { can: {} }), { isOnlyRush: () => false });
   expect(things.tasks(situation()).map(({ title }) => title)).not.toContain('Serve a holiday rush');
   await play(5000, EAST_CUT_OFF);
   expect(things.prompt(situation()).offer.label).toBe('Reconnect East');
@@ -159,7 +159,7 @@ test('a ring without a clock, a table and a traffic control is offered none of t
 test('a watched recovery does not ask the nodes to notice a slow one', async () => {
   const { ring, play, prompt, situation } = await shop();
   const recovery = () => ({ showing: {}, scene: () => ({ isBeforeHandoff: true }) });
-  const text = () => whileWatching(ring, { ...QUIET_PAGE, recovery }, situation(), prompt()).text;
+  const text = () => whileWatching(ring, { recovery }, situation(), prompt()).text;
   await play(3000, kill('E'));
   await play(1, restart('E'));
   expect(text()).toBe('E restarted with its disk. Each node has to notice that.');

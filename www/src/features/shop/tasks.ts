@@ -3,9 +3,10 @@
 import { type Command, emptiedNodes, isCrash, nodesOf } from '../../engine/actions';
 import type { RunAction } from '../../engine/types';
 import { FAULTS } from '../../state/faults';
+import type { RingPort } from '../../state/ring-port';
 import { failedChanges } from '../../state/shop/outcomes';
 import { RUSH } from '../../state/shop/scenario';
-import type { Situation } from '../../state/shop/situation';
+import type { PowerCut, ShopSituation, Situation } from '../../state/shop/situation';
 import { isUnderLoad } from '../../state/shop/traffic';
 import { asZones, cutOff, type Zone } from '../../state/shop/zones';
 import { count } from '../../state/text';
@@ -16,14 +17,14 @@ import {
   hasLostDisk,
   isOverloaded,
 } from '../../ui/shop/health-words';
-import type { Abilities, PowerCut, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
+import type { Pictures } from '../../ui/shop/shop-page';
 import { scalingResult } from './rush-words';
 import { costText, gainText, savedText } from './words';
 
 export interface Invitation {
   text: string;
   label: string;
-  commands(ring: ShopRing): Command[] | Promise<Command[]>;
+  commands(ring: RingPort): Command[] | Promise<Command[]>;
   /** A node that the commands kill. */
   kills?: string;
 }
@@ -42,7 +43,7 @@ export interface Task {
    * Once it has begun: returns what the run has shown, or '' if the task is not done. `earlier` is
    * the task's stored result.
    */
-  result(situation: ShopSituation, earlier?: string, can?: Abilities): string;
+  result(situation: ShopSituation, earlier?: string, pictures?: Pictures): string;
 }
 
 /** Fewer cart changes than these give no meaningful share. */
@@ -203,7 +204,7 @@ export const LOSE_CART: Task = {
   invitation: ({ n }) => ({
     text: 'If every replica of a cart loses its disk at once, can anything bring the cart back?',
     label: `Lose ${count(n, 'disk')}`,
-    commands: async (ring) => FAULTS.erase.begin.commands(await ring.replicasOf(0)),
+    commands: async (ring) => FAULTS.erase.begin.commands(await ring.replicasOf('cart-0')),
   }),
   isBegun: hasLoss,
   result: (situation) =>

@@ -1,10 +1,11 @@
 /** Leads through the things to try: decides the shop's one sentence and its main button. */
 
-import type { Situation } from '../../state/shop/situation';
+import { obstacleTo } from '../../state/obstacles';
+import type { RingPort } from '../../state/ring-port';
+import type { Offer, Prompt, ShopSituation, Situation } from '../../state/shop/situation';
 import { isUnderLoad, lastingRush } from '../../state/shop/traffic';
-import type { Offer } from '../../ui/shop/health-panel';
 import { headline, isOverloaded } from '../../ui/shop/health-words';
-import type { Prompt, ShopPage, ShopRing, ShopSituation } from '../../ui/shop/shop-ring';
+import type { ShopPage } from '../../ui/shop/shop-page';
 import { FirstKill } from './first-kill';
 import { LIVE_WRITE } from './live-write';
 import { NEVER_RETURNS, whileAbsent } from './never-returns';
@@ -28,7 +29,7 @@ export class ThingsToTry {
   #isStoppingTraffic = false;
 
   constructor(
-    private readonly ring: ShopRing,
+    private readonly ring: RingPort,
     private readonly page: ShopPage,
   ) {
     this.results = page.resultsKey ? loadTicks(page.resultsKey) : new Map();
@@ -41,12 +42,12 @@ export class ThingsToTry {
   }
 
   observe(situation: ShopSituation): void {
-    if (this.ring.can.compare?.isOpen()) this.#compared = situation.incident?.from_ms;
+    if (this.page.compare?.isOpen()) this.#compared = situation.incident?.from_ms;
     this.#firstKill.observe(situation);
     for (const task of this.tasks(situation)) {
       const result =
         task.isBegun(situation) &&
-        task.result(situation, this.results.get(task.title), this.ring.can);
+        task.result(situation, this.results.get(task.title), this.page.pictures?.());
       if (!result || result === this.results.get(task.title)) continue;
       this.results.set(task.title, result);
       if (this.page.resultsKey) saveTicks(this.results, this.page.resultsKey);
@@ -59,7 +60,9 @@ export class ThingsToTry {
   }
 
   tasks(situation: ShopSituation): readonly Task[] {
-    return this.page.isOnlyRush() ? [SERVE_RUSH] : tasksFor(situation, this.ring.can);
+    return this.page.isOnlyRush()
+      ? [SERVE_RUSH]
+      : tasksFor(situation, this.ring.can, this.page.pictures?.());
   }
 
   /** Returns the task that the user has chosen and not yet begun, or else the one that is running. */
@@ -110,7 +113,7 @@ export class ThingsToTry {
     if (absence) return absence;
     const offer = isOver ? this.#next(situation) : this.#nextStep(situation);
     const text = sentenceOf(situation);
-    const silence = task === SILENT_FAILURE && whileSilent(this.ring, situation, text);
+    const silence = task === SILENT_FAILURE && whileSilent(this.ring, this.page, situation, text);
     if (silence) return silence;
     const picture = !this.#isChosen(situation) && this.#firstKill.step(situation);
     if (picture) return { text, offer: picture };
@@ -127,7 +130,7 @@ export class ThingsToTry {
     const { text, label, commands, kills } = task.invitation(situation);
     const act = async () => {
       if (task === SILENT_FAILURE && kills) return this.#killSilently(kills, situation);
-      if (task === LIVE_WRITE) return ring.can.pictures?.()?.liveWrite?.open();
+      if (task === LIVE_WRITE) return page.pictures?.()?.liveWrite?.open();
       if (task === KILL) this.#firstKill.restart();
       await ring.act(await commands(ring));
     };
@@ -139,7 +142,7 @@ export class ThingsToTry {
     // Otherwise the kill would count as the first task's.
     this.choose(SILENT_FAILURE, situation);
     try {
-      await this.ring.can.pictures?.()?.silentFailure(node);
+      await this.page.pictures?.()?.silentFailure(node);
     } finally {
       this.#isStoppingTraffic = false;
       this.page.changed();
@@ -158,7 +161,7 @@ export class ThingsToTry {
     if (rush && this.#isChosen(situation) && this.#choice?.task !== SERVE_RUSH) return end;
     if (!isMeasured(situation)) return this.#resume('Let it run');
     const more = isOverloaded(situation) && growth(situation);
-    return more && !more.obstacle
+    return more && !more.obstacle && !obstacleTo(ring, more.commands)
       ? { label: 'Grow the ring', act: () => ring.act(more.commands) }
       : end;
   }
@@ -166,7 +169,8 @@ export class ThingsToTry {
   /** Returns what moves an incident on. */
   #nextStep(situation: ShopSituation): Offer | undefined {
     const { ring } = this;
-    const [{ compare }, { cuts, quorum }] = [ring.can, situation.ring];
+    const { compare } = this.page;
+    const { cuts, quorum } = situation.ring;
     const task = this.current(situation);
     const isUncompared = cuts.length > 0 && this.#compared !== situation.incident?.from_ms;
     const isTrade = quorum === 'sloppy' && leadsToTable(task) && task.isBegun(situation);
@@ -195,6 +199,6 @@ export class ThingsToTry {
 
   get #startOver(): Offer | undefined {
     const { startOver } = this.ring;
-    return startOver && { label: 'Start over', act: startOver };
+    return startOver && { label: 'Start over', act: () => startOver().catch(this.page.say) };
   }
 }

@@ -1,12 +1,13 @@
 /** The shop's sentence and main button while a recovery is slowed, replayed or can be skipped. */
 
 import { plural } from '../../../shared/prose.ts';
+import type { RingPort } from '../../state/ring-port';
 import type { RecoveryScene } from '../../state/shop/recovery';
-import type { Situation } from '../../state/shop/situation';
+import type { Prompt, Situation } from '../../state/shop/situation';
 import { isUnderLoad } from '../../state/shop/traffic';
 import { groupOf } from '../../ui/node-groups';
 import { caption, isOverloaded, reason } from '../../ui/shop/health-words';
-import type { Prompt, ShopPage, ShopRing } from '../../ui/shop/shop-ring';
+import type { ShopPage } from '../../ui/shop/shop-page';
 import { firstFitting } from './words';
 
 function mechanismOf(situation: Situation, scene?: RecoveryScene): string {
@@ -26,7 +27,7 @@ function mechanismOf(situation: Situation, scene?: RecoveryScene): string {
 
 /** Returns `usual` unless a recovery is being watched, or can be skipped. */
 export function whileWatching(
-  ring: ShopRing,
+  ring: RingPort,
   page: ShopPage,
   situation: Situation,
   usual: Prompt,

@@ -3,7 +3,7 @@
 import type { HealthReport, Outcomes } from '../../engine/types';
 import { strictQuorumName } from '../../state/quorum-name';
 import { failedChanges, percent, staleReads } from '../../state/shop/outcomes';
-import type { Situation } from '../../state/shop/situation';
+import type { ShopSituation, Situation } from '../../state/shop/situation';
 import { shoppersOf } from '../../state/shop/traffic';
 import { count } from '../../state/text';
 import { groupOf } from '../../ui/node-groups';
@@ -14,7 +14,6 @@ import {
   lostKeys,
   reason,
 } from '../../ui/shop/health-words';
-import type { ShopSituation } from '../../ui/shop/shop-ring';
 import { movedText } from './rush-words';
 
 /** Up to this many failures are counted in the sentence, which a share would hide. */

@@ -1,17 +1,17 @@
 /** An open story takes the whole page: the ring, one caption and Next, as in a lesson. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { situationOf } from '../../ports/simulated/situation';
 import type { App } from '../../state/app';
 import { plainText } from '../../state/node-marks';
 import { isShop } from '../../state/shop/scenario';
+import type { Offer } from '../../state/shop/situation';
 import { markIcon } from '../../ui/marks';
 import type { Overlay } from '../../ui/mode';
 import { partitionText } from '../../ui/node-groups';
 import { withDiscs } from '../../ui/node-tag';
 import { quorumCards } from '../../ui/ring/quorum-cards';
-import type { GossipView } from '../../ui/shop/gossip-ring';
-import type { Offer } from '../../ui/shop/health-panel';
-import { situationOf } from '../../ui/shop/health-situation';
+import type { GossipView } from '../../ui/shop/gossip-page';
 import { storyCaption } from '../../ui/story-caption';
 import { comparisonCards } from './comparison-cards';
 import type { Storyteller } from './stories';

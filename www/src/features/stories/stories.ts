@@ -10,6 +10,7 @@ import { isLearn } from '../../state/layout';
 import { plainText } from '../../state/node-marks';
 import { scriptUntil } from '../../state/runs';
 import type { Detection, Position, Topic } from '../../state/shop/gossip';
+import type { Offer } from '../../state/shop/situation';
 import {
   type ExampleKind,
   type Explanation,
@@ -17,8 +18,7 @@ import {
   type Stories,
 } from '../../state/shop/stories';
 import { reveal } from '../../ui/reveal';
-import type { GossipView } from '../../ui/shop/gossip-ring';
-import type { Offer } from '../../ui/shop/health-panel';
+import type { GossipView } from '../../ui/shop/gossip-page';
 import { AHEAD_MS, Finder } from './finder';
 import { HistoryView } from './history';
 import type { Hint } from './key-stories';

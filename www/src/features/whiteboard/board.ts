@@ -2,8 +2,8 @@
 
 import type { Command } from '../../engine/actions';
 import { lastsAt } from '../../engine/actions';
-import { hasLeft } from '../../engine/members';
-import type { OpView, RunAction } from '../../engine/types';
+import { membersIn, runningIn } from '../../engine/members';
+import type { RunAction } from '../../engine/types';
 import { type BoardStatement, narrateBoard, placementOf } from '../../narrator/whiteboard';
 import {
   boardSentence,
@@ -16,12 +16,17 @@ import { faultOf, HEAL } from '../../state/faults';
 import { CommandQueue } from '../../state/guide/queue';
 import { listOf } from '../../state/name-lists';
 import type { Remedy } from '../../state/remedies';
-import type { BoardEngine, BoardRequest, Shape } from '../../state/whiteboard';
-import type { Draft } from '../../ui/key-form/key-client';
+import type { RingPort, RingRequest, Shape } from '../../state/ring-port';
+import type { BoardHooks } from '../../ui/board-view';
+import type { CardBoard, Draft } from '../../ui/key-form/key-client';
 import { KeyForm } from '../../ui/key-form/key-form';
 import { freeName } from '../../ui/names';
 import { SMALL_RING } from '../../ui/tint';
-import { type Client, cardRing } from './clients';
+
+export const CLIENTS = ['Ann', 'Bob'] as const;
+
+/** The nameless client has the one card of a lesson or a class. */
+export type Client = (typeof CLIENTS)[number] | '';
 
 /** The ring and the table name this many keys. */
 export const KEYS_MAX = 8;
@@ -48,14 +53,13 @@ export class Board {
   /** Set from Add a node until it is known which keys move. */
   #awaitsMoves = false;
 
-  /** `isOpening` tells whether the engine's run is about to be replaced by that of another place. */
   constructor(
-    readonly engine: BoardEngine,
-    private readonly isOpening: () => boolean = () => false,
+    readonly ring: RingPort,
+    readonly hooks: BoardHooks = {},
   ) {}
 
   get #choices(): Choices {
-    const { asked } = this.engine.ui;
+    const { asked } = this.ring.ui;
     asked.whiteboard ??= { drafts: {} } satisfies Choices;
     return asked.whiteboard as Choices;
   }
@@ -65,18 +69,18 @@ export class Board {
    * selects each new request, such as one of a script. With `needsKey`, some key stays selected.
    */
   update({ followsRequests = true, needsKey = true } = {}): void {
-    const { engine } = this;
+    const { ring } = this;
     // Until a new run has its first snapshot, the receipts are those of the last.
-    if (engine.run.spots.size === 0) return;
-    const [newest] = engine.receipts;
+    if (ring.run.spots.size === 0) return;
+    const [newest] = ring.receipts;
     const before = this.#seen;
     this.#seen = { id: newest?.id, choices: this.#choices };
     const isNew = newest && newest.id !== before.id && before.choices === this.#choices;
     // Selecting would close an explanation whose events the visitor is following.
-    if (followsRequests && isNew && !engine.ui.why)
-      engine.ui.select({ tab: 'key', key: newest.key, op: newest.id });
-    if (needsKey && !engine.ui.selection.key) this.showKey(newest?.key ?? CART);
-    engine.watch(this.keys);
+    if (followsRequests && isNew && !ring.ui.why)
+      ring.ui.select({ tab: 'key', key: newest.key, op: newest.id });
+    if (needsKey && !ring.ui.selection.key) this.showKey(newest?.key ?? CART);
+    ring.watch(this.keys);
     if (this.#awaitsMoves) this.#showMovedKey();
   }
 
@@ -86,35 +90,33 @@ export class Board {
     if (statement?.is !== 'join' || !statement.moves) return;
     this.#awaitsMoves = false;
     const keys = statement.moves.map(({ key }) => key);
-    if (keys[0] !== undefined && !keys.includes(this.engine.ui.selection.key))
-      this.showKey(keys[0]);
+    if (keys[0] !== undefined && !keys.includes(this.ring.ui.selection.key)) this.showKey(keys[0]);
   }
 
   // ── what is shown ───────────────────────────────────────────────────────────────────────────
 
   /** The selected key and the latest ones, in the order of their first use. */
   get keys(): string[] {
-    const { receipts, hosts } = this.engine;
-    const used = [...receipts.map(({ key }) => key), ...(hosts?.otherKeys ?? [])];
-    const latest = [...new Set([this.engine.ui.selection.key, ...used])].filter(Boolean);
+    const { receipts, otherKeys = [] } = this.ring;
+    const used = [...receipts.map(({ key }) => key), ...otherKeys];
+    const latest = [...new Set([this.ring.ui.selection.key, ...used])].filter(Boolean);
     const firstUse = (key: string): number => used.lastIndexOf(key);
     return latest.slice(0, KEYS_MAX).sort((one, other) => firstUse(other) - firstUse(one));
   }
 
-  /** The names of the nodes that have not been removed. */
   get members(): string[] {
-    const ring = this.engine.run.snap?.ring;
-    return ring?.nodes.flatMap(({ name }) => (hasLeft(ring, name) ? [] : name)) ?? [];
+    const { snap } = this.ring.run;
+    return snap ? membersIn(snap.ring) : [];
   }
 
   get running(): string[] {
-    const nodes = this.engine.run.snap?.state.nodes;
-    return this.members.filter((name) => nodes?.[name]?.state === 'up');
+    const { snap } = this.ring.run;
+    return snap ? runningIn(snap) : [];
   }
 
   /** N, and the R and W of the next request. */
   get quorums(): Record<'n' | 'r' | 'w', number> {
-    const { n = 1, ...ring } = this.engine.run.snap?.ring ?? { r: 1, w: 1 };
+    const { n = 1, ...ring } = this.ring.run.snap?.ring ?? { r: 1, w: 1 };
     const { r = ring.r, w = ring.w } = this.#choices;
     return { n, r: Math.min(r, n), w: Math.min(w, n) };
   }
@@ -129,31 +131,32 @@ export class Board {
     return !this.#choices.hidesGossip;
   }
 
-  /** Beyond this size, simulated nodes have neither colours nor cards. */
-  get #nodesMax(): number {
-    return this.engine.hosts?.nodesMax ?? SMALL_RING;
-  }
-
+  /** A ring that could grow without limit stops where its nodes would lose their colours. */
   get canGrow(): boolean {
-    return this.engine.run.frame.nodes < this.#nodesMax;
+    return this.ring.room !== undefined || this.ring.run.frame.nodes < SMALL_RING;
   }
 
   /** A card begins with the selected key, and then keeps its own. */
   card(client: Client): KeyForm {
     const { drafts } = this.#choices;
-    if (!this.isOpening()) drafts[client] ??= this.#firstDraft(client);
+    if (!this.hooks.isOpening?.()) drafts[client] ??= this.#firstDraft(client);
     const draft = drafts[client] ?? { key: CART, value: FIRST_VALUES[client], via: '' };
-    const title = client || 'Client';
-    const card =
-      this.#cards.get(draft) ??
-      new KeyForm(cardRing(this, client), { draft, title, isBrief: true });
+    const board: CardBoard = {
+      usualNode: () =>
+        (client ? this.members[CLIENTS.indexOf(client)] : this.running[0]) ?? this.members[0] ?? '',
+      showKey: (key) => this.showKey(key),
+      previewKey: (key) => this.previewKey(key),
+      begin: (request) => this.begin(request),
+    };
+    const options = { draft, title: client || 'Client', name: client, board };
+    const card = this.#cards.get(draft) ?? new KeyForm(this.ring, options);
     this.#cards.set(draft, card);
     return card;
   }
 
   /** In a run that comes from elsewhere, a client goes on from the value that it has seen. */
   #firstDraft(client: Client): Draft {
-    const { receipts, ui } = this.engine;
+    const { receipts, ui } = this.ring;
     const key = ui.selection.key || CART;
     const seen = receipts.find(
       (one) => one.client === client && one.key === key && one.outcome === 'ok',
@@ -163,7 +166,7 @@ export class Board {
   }
 
   get statement(): BoardStatement | undefined {
-    return narrateBoard(this.engine, this.keys);
+    return narrateBoard(this.ring, this.keys);
   }
 
   /** Tells of the latest change, if that was no action of the run. */
@@ -178,15 +181,14 @@ export class Board {
     const { note } = this;
     if (note) return note;
     const { statement } = this;
-    return statement ? boardSentence(this.engine.run, statement) : '';
+    return statement ? boardSentence(this.ring.run, statement) : '';
   }
 
   /** What ends the lasting faults with one click. */
   get remedy(): Remedy | undefined {
-    const { faults = [], now = 0 } = this.engine.run.snap ?? {};
+    const { faults = [], now = 0 } = this.ring.run.snap ?? {};
     // A real node that does not respond counts as paused, which the page cannot undo.
-    const canEnd = (one: RunAction): boolean =>
-      this.engine.faults.some((it) => it === faultOf(one));
+    const canEnd = (one: RunAction): boolean => this.ring.faults.some((it) => it === faultOf(one));
     const lasting = faults.filter(
       (one) => lastsAt(one, now) && one.removed_ms === undefined && canEnd(one),
     );
@@ -200,19 +202,19 @@ export class Board {
   }
 
   get #latestAction(): string {
-    const { receipts, run } = this.engine;
+    const { receipts, run } = this.ring;
     return `${receipts.length} ${receipts[0]?.id} ${receipts[0]?.outcome} ${run.actions.length}`;
   }
 
   // ── what the controls do ────────────────────────────────────────────────────────────────────
 
   showKey(key: string): void {
-    this.engine.ui.select({ key, tab: 'key' });
+    this.ring.ui.select({ key, tab: 'key' });
   }
 
   /** Shows a key that is being typed, and says where it belongs. A request under way keeps the picture. */
   previewKey(key: string): void {
-    const { run, ui, receipts } = this.engine;
+    const { run, ui, receipts } = this.ring;
     if (receipts.some(({ outcome }) => outcome === 'pending')) return;
     this.showKey(key);
     this.#tell(() => {
@@ -223,7 +225,7 @@ export class Board {
 
   /** Opens a node beside the ring. -1 closes it. */
   openNode(node: number): void {
-    const { ui } = this.engine;
+    const { ui } = this.ring;
     ui.select({ node, tab: node < 0 ? 'key' : 'node' });
     if (node >= 0) ui.emit('inspect');
   }
@@ -235,52 +237,52 @@ export class Board {
 
   toggleGossip(): void {
     this.#choices.hidesGossip = this.showsGossip;
-    this.engine.ui.changed();
+    this.ring.ui.changed();
   }
 
   /** Sends a card's request with the chosen R or W. An error is the card's to show. */
-  async begin(request: Omit<BoardRequest, 'quorum'>): Promise<OpView | undefined> {
-    const { engine } = this;
+  async begin(request: RingRequest): Promise<string> {
+    const { ring } = this;
     let id = '';
     await this.#queue.push(async () => {
       const { r, w } = this.quorums;
-      engine.ui.notice = '';
+      ring.ui.notice = '';
       this.#awaitsMoves = false;
+      this.hooks.onRequest?.();
       const client = request.client || undefined;
-      id = await engine.send({ ...request, client, quorum: request.kind === 'get' ? r : w });
+      id = await ring.send({ ...request, client, quorum: request.kind === 'get' ? r : w });
     });
-    return engine.run.snap?.ops.find((op) => op.id === id);
+    return id;
   }
 
   act(commands: readonly Command[]): Promise<void> {
-    return this.#perform(() => this.engine.act(commands));
+    return this.#perform(() => this.ring.act(commands));
   }
 
   addNode(): Promise<void> {
     return this.#perform(async () => {
-      if (!this.canGrow) throw new Error(`The whiteboard has room for ${this.#nodesMax} nodes.`);
-      const nodes = this.engine.run.snap?.ring.nodes ?? [];
+      if (!this.canGrow) throw new Error(`The whiteboard has room for ${SMALL_RING} nodes.`);
+      const nodes = this.ring.run.snap?.ring.nodes ?? [];
       const [via] = this.running;
-      if (!via) throw new Error('No running node can record the join. Restart one first.');
       const name = freeName(nodes.map((node) => node.name));
       const zone = nodes.at(-1)?.zone || undefined;
-      await this.engine.act([{ join: { name, via, zone } }]);
+      await this.ring.act([{ join: { name, via, zone } }]);
       this.#awaitsMoves = true;
     });
   }
 
   undo(): Promise<void> {
     return this.#perform(async () => {
-      const { history, run } = this.engine;
+      const { history, run } = this.ring;
       const undone = await history?.undo();
       if (undone) this.#tell(undoneSentence(run, undone));
-      if (!run.nodeName(this.engine.ui.selection.node)) this.openNode(-1);
+      if (!run.nodeName(this.ring.ui.selection.node)) this.openNode(-1);
     });
   }
 
   reshape(shape: Shape): Promise<void> {
     return this.#perform(async () => {
-      const { history, run } = this.engine;
+      const { history, run } = this.ring;
       const leftOut = await history?.reshape(shape);
       if (leftOut) this.#tell(replayedSentence(run, shape, leftOut));
     });
@@ -289,12 +291,12 @@ export class Board {
   #tell(sentence: string | (() => string | undefined)): void {
     const text = typeof sentence === 'string' ? () => sentence : sentence;
     this.#note = { text, after: this.#latestAction, choices: this.#choices };
-    this.engine.ui.changed();
+    this.ring.ui.changed();
   }
 
   /** Runs one action at a time, so that each sees the result of the last. It shows an error as the notice. */
   #perform(work: () => Promise<void>): Promise<void> {
-    const { ui } = this.engine;
+    const { ui } = this.ring;
     const perform = (): Promise<void> => {
       ui.notice = '';
       this.#awaitsMoves = false;

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { tied } from '../../state/content/format';
-import type { BoardClock, Shape } from '../../state/whiteboard';
+import type { RingClock, Shape } from '../../state/ring-port';
 import type { Guidance } from '../../ui/board-view';
 import { markIcon } from '../../ui/marks';
 import { withDiscs } from '../../ui/node-tag';
@@ -22,7 +22,7 @@ function shapeField(
   shapeOf: (size: number) => Shape,
 ): TemplateResult {
   const { now, most } = sizes;
-  if (!board.engine.history) return html`<span>${label} <b>${now}</b></span>`;
+  if (!board.ring.history) return html`<span>${label} <b>${now}</b></span>`;
   const choose = ({ target }: Event) =>
     board.reshape(shapeOf(Number((target as HTMLSelectElement).value)));
   const option = (size: number) =>
@@ -41,7 +41,7 @@ function quorumField(board: Board, name: 'r' | 'w', meaning: string): TemplateRe
 }
 
 /** Closes the form, and returns the focus to the button that has opened it. */
-function closePartition({ engine: { ui } }: Board, { currentTarget }: Event): void {
+function closePartition({ ring: { ui } }: Board, { currentTarget }: Event): void {
   const root = (currentTarget as Element).getRootNode() as ShadowRoot;
   root.querySelector<HTMLElement>('.board-cut')?.focus();
   ui.picked = null;
@@ -49,7 +49,7 @@ function closePartition({ engine: { ui } }: Board, { currentTarget }: Event): vo
 }
 
 function partitionForm(board: Board, side: Set<number>): TemplateResult {
-  const { run, ui } = board.engine;
+  const { run, ui } = board.ring;
   const names = run.snap?.ring.nodes.map(({ name }) => name) ?? [];
   const from = names.filter((_, node) => side.has(node));
   const to = names.filter((_, node) => !side.has(node));
@@ -75,9 +75,9 @@ function partitionForm(board: Board, side: Set<number>): TemplateResult {
 }
 
 function settingsRow(board: Board): TemplateResult {
-  const { members, quorums, engine } = board;
+  const { members, quorums, ring } = board;
   if (members.length === 0) return html`<div class="board-row"></div>`;
-  const nMax = Math.min(N_MAX, members.length, engine.history?.nMax ?? 0);
+  const nMax = Math.min(N_MAX, members.length, ring.history?.nMax ?? 0);
   return html`<div class="board-row">
     ${shapeField(board, 'Nodes', { now: members.length, most: SMALL_RING }, (nodes) => ({ nodes }))}
     ${shapeField(board, 'N', { now: quorums.n, most: nMax }, (n) => ({ n }))}
@@ -92,7 +92,7 @@ export function controlsWith(board: Board, buttons: unknown): TemplateResult {
 
 /** The form for a partition takes the place of the settings, so that the ring keeps its size. */
 export function ringControls(board: Board): TemplateResult {
-  const { ui, startOver } = board.engine;
+  const { ui, startOver } = board.ring;
   const isStarting = board.members.length === 0;
   const togglePartition = (): void => {
     ui.picked = ui.picked ? null : new Set();
@@ -110,12 +110,12 @@ export function ringControls(board: Board): TemplateResult {
     ${ui.picked ? partitionForm(board, ui.picked) : settingsRow(board)}</div>`;
 }
 
-export function togglePause({ engine: { clock, ui } }: Board): void {
+export function togglePause({ ring: { clock, ui } }: Board): void {
   if (clock.pace.is === 'paused') clock.play();
   else ui.guard(clock.pause());
 }
 
-function paceText({ pace, note }: BoardClock): string {
+function paceText({ pace, note }: RingClock): string {
   if (note !== undefined) return note;
   if (pace.is === 'sped-up') return `Sped up ${pace.factor}×`;
   return { paused: 'Paused', slowed: 'Slow motion', steady: '' }[pace.is];
@@ -123,7 +123,7 @@ function paceText({ pace, note }: BoardClock): string {
 
 /** The caption, and the buttons that control time. */
 export function footer(board: Board, guidance?: Guidance): TemplateResult {
-  const { run, ui, clock, history } = board.engine;
+  const { run, ui, clock, history } = board.ring;
   const remedy = !guidance || guidance.offersRemedy(board.remedy?.label) ? board.remedy : undefined;
   const isPaused = clock.pace.is === 'paused';
   /** For a button that is about to go: Pause takes its focus. */

@@ -3,25 +3,22 @@
 import { nothing, svg } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { isBackground, isRestoring } from '../../engine/frame';
-import { isOneSide, isolatedNodes } from '../../engine/members';
 import { EXCHANGE_MS } from '../../state/detection';
-import type { NodeCondition } from '../../state/faults';
+import type { RingExchange } from '../../state/ring-port';
 import { reused } from '../../state/same';
-import type { BoardExchange } from '../../state/whiteboard';
 import { GLYPHS } from '../../ui/glyphs';
+import { keyLabel } from '../../ui/key-form/key-result';
 import { stateWord } from '../../ui/names';
 import { drawEdge } from '../../ui/ring/activity';
 import type { Labelling } from '../../ui/ring/annotations';
 import { type DetectionLayer, drawBadge } from '../../ui/ring/detection';
 import { RingFigure } from '../../ui/ring/figure';
 import { type Geometry, ontoCircle } from '../../ui/ring/geometry';
-import { faultActions, otherActions } from '../../ui/ring/node-actions';
+import { nodeActions } from '../../ui/ring/node-actions';
 import type { Scene } from '../../ui/ring/scene';
 import type { LiveGeometry } from '../../ui/ring/sockets';
-import type { NodeAction } from '../../ui/view';
 import type { Board } from './board';
 import { drawKeyNames } from './key-names';
-import { keyNameOf } from './names';
 
 /** Gossip has arrows of its own, and of anti-entropy only the records matter. */
 const HIDDEN = [...GLYPHS.keys()].filter((kind) => isBackground(kind) && !isRestoring(kind));
@@ -31,41 +28,20 @@ const GOSSIP_OPACITY = 0.5;
 /** No client stands beside this ring, so it may take this much more of the stage's width. */
 const WIDENING = 1.1;
 
-function nodeActions(board: Board, node: string): NodeAction[] {
-  const { run, faults } = board.engine;
-  const { members } = board;
-  const ring = run.snap?.ring;
-  if (!ring) return [];
-  const index = run.nodeIndex(node);
-  const condition: NodeCondition = {
-    state: stateWord(run.frame.nodeState(index)),
-    others: ring.nodes.flatMap(({ name }) => (name === node ? [] : name)),
-    isIsolated: isolatedNodes(ring).includes(index),
-    isOneSide: isOneSide(ring, [index]),
-    isSlow: run.frame.nodeSlow(index) > 1,
-    hasShedding: run.settings.load_shedding,
-  };
-  const remove = { label: `Remove ${node}`, act: () => board.act([{ leave: { node } }]) };
-  const isRemovable = members.includes(node) && members.length > 1;
-  return [
-    ...faultActions(faults, node, condition, (commands) => board.act(commands)),
-    ...otherActions({ remove: isRemovable && { act: () => {}, submenu: () => [remove] } }),
-    { label: 'Look inside', act: () => board.openNode(index) },
-  ];
-}
-
 export class BoardFigure extends RingFigure {
   /** By exchange, as it was when first drawn. A later restart does not deliver it. */
-  #isLost = new Map<BoardExchange['id'], boolean>();
+  #isLost = new Map<RingExchange['id'], boolean>();
   #arranged: LiveGeometry | undefined;
 
-  /** `actions` replaces the menu of a node. */
   constructor(
     private readonly board: Board,
     host: HTMLElement,
-    actions = (node: string): NodeAction[] => nodeActions(board, node),
   ) {
-    super(board.engine, host, actions);
+    const { ring } = board;
+    super(ring, host, (node) => {
+      const inspect = { label: 'Look inside', act: () => board.openNode(ring.run.nodeIndex(node)) };
+      return nodeActions(ring, node, { followGossip: board.hooks.followGossip?.(node), inspect });
+    });
   }
 
   protected override get isOverview(): boolean {
@@ -88,22 +64,22 @@ export class BoardFigure extends RingFigure {
     const g = super.geometry();
     const turns = g.onCircle && !g.phone && g.turns;
     const wide = turns ? ontoCircle({ ...g, width: g.width * WIDENING }, turns) : g;
-    const { channels } = this.board.engine.hosts ?? {};
+    const { channels } = this.board.ring;
     this.#arranged = reused(this.#arranged, { ...wide, width: g.width, channels });
     return this.#arranged;
   }
 
   protected override keyNames(): string[] {
-    return this.board.keys.filter((key) => this.board.engine.run.spots.has(key));
+    return this.board.keys.filter((key) => this.board.ring.run.spots.has(key));
   }
 
   protected override sceneChanges(): Partial<Scene> {
-    const { rate, pace } = this.board.engine.clock;
+    const { rate, pace } = this.board.ring.clock;
     return { rate, playing: pace.is !== 'paused', hidden: HIDDEN };
   }
 
   protected override choose(thing: SVGGElement): void {
-    const { ui } = this.board.engine;
+    const { ui } = this.board.ring;
     const { key, node } = thing.dataset;
     if (key !== undefined) this.board.showKey(key);
     else if (!ui.picked) super.choose(thing);
@@ -114,12 +90,12 @@ export class BoardFigure extends RingFigure {
   protected override overlay(g: Geometry): DetectionLayer | undefined {
     if (g.dots) return undefined;
     // The guided steps have marks of their own, with the age of each node's news.
-    const guided = this.board.engine.hosts && super.overlay(g);
+    const guided = super.overlay(g);
     const suspicions = guided ? [guided] : this.#suspicions(g);
     const boxes = suspicions.flatMap((one) => one.boxes);
-    const { run } = this.board.engine;
+    const { run } = this.board.ring;
     const keys = this.keyNames().map((key) => ({
-      name: keyNameOf(run, key),
+      name: keyLabel(run, key),
       angle: run.spots.get(key)?.angle ?? 0,
     }));
     const names = drawKeyNames(g, keys, boxes);
@@ -131,7 +107,7 @@ export class BoardFigure extends RingFigure {
   }
 
   #gossip(g: Geometry): unknown {
-    const { run, exchanges } = this.board.engine;
+    const { run, exchanges } = this.board.ring;
     const arrows = exchanges.flatMap(({ id, from, to, age_ms }) => {
       const ends = { from: run.nodeIndex(from), to: run.nodeIndex(to) };
       const opacity = GOSSIP_OPACITY * Math.max(0.2, 1 - age_ms / EXCHANGE_MS);
@@ -157,7 +133,7 @@ export class BoardFigure extends RingFigure {
   }
 
   #suspicions(g: Geometry): DetectionLayer[] {
-    const { run } = this.board.engine;
+    const { run } = this.board.ring;
     const { members, running } = this.board;
     return running.flatMap((node) => {
       const suspected = run.snap?.state.nodes[node]?.suspects ?? [];

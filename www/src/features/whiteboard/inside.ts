@@ -2,14 +2,13 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Version } from '../../engine/types';
+import type { KnownHeartbeat, NodeHost } from '../../state/ring-port';
 import { bytes, count, figure, valueText } from '../../state/text';
-import type { KnownHeartbeat, NodeHost } from '../../state/whiteboard';
-import { briefVersions } from '../../ui/key-form/key-result';
+import { briefVersions, keyLabel } from '../../ui/key-form/key-result';
 import { markIcon } from '../../ui/marks';
 import { nodeTag } from '../../ui/node-tag';
 import { SMALL_RING } from '../../ui/tint';
 import type { Board } from './board';
-import { clockLabel, keyNameOf } from './names';
 
 const COPIES_MAX = 12;
 
@@ -23,7 +22,7 @@ export interface Inside {
 }
 
 export function insideOf(board: Board): Inside | undefined {
-  const { run, ui } = board.engine;
+  const { run, ui } = board.ring;
   const node = run.snap?.node;
   if (!node || node.index !== ui.selection.node) return undefined;
   const { keys } = board;
@@ -37,7 +36,7 @@ export function insideOf(board: Board): Inside | undefined {
   const isRunning = node.state === 'up';
   const known = run.snap?.state.nodes[node.name]?.members ?? [];
   const others = isRunning ? known.filter((name) => name !== node.name) : [];
-  const heartbeats = isRunning ? board.engine.heartbeats : undefined;
+  const heartbeats = isRunning ? board.ring.heartbeats : undefined;
   return {
     name: node.name,
     isRunning,
@@ -53,7 +52,7 @@ export function insideOf(board: Board): Inside | undefined {
 export function insidePanel(board: Board): TemplateResult | typeof nothing {
   const inside = insideOf(board);
   if (!inside) return nothing;
-  const { run } = board.engine;
+  const { run } = board.ring;
   const { name, isRunning, copies, peers } = inside;
   const close = ({ currentTarget }: Event): void => {
     const column = (currentTarget as Element).closest('section')?.parentElement;
@@ -61,10 +60,10 @@ export function insidePanel(board: Board): TemplateResult | typeof nothing {
     board.openNode(-1);
   };
   const copy = ({ key, versions, hintFor }: Inside['copies'][number]) => html`<div>
-    <dt><span translate="no">${keyNameOf(run, key)}</span>
+    <dt><span translate="no">${keyLabel(run, key)}</span>
       ${hintFor ? html`<em>${markIcon('hint')} hint for ${nodeTag(run, hintFor)}</em>` : nothing}</dt>
-    <dd>${briefVersions(versions, clockLabel(run))}</dd></div>`;
-  const { host } = board.engine.hosts ?? {};
+    <dd>${briefVersions(run, versions)}</dd></div>`;
+  const { host } = board.ring;
   const isListed = !host || host.unlisted !== undefined;
   const others = Math.max(0, copies.length - COPIES_MAX) + (host?.unlisted ?? 0);
   const empty = isListed ? html`<p>It stores no key.</p>` : nothing;
@@ -85,7 +84,6 @@ function absenceText(host: NodeHost | undefined): string {
     : 'It is not running, so it has no heartbeats.';
 }
 
-/** Shows that the node is real. */
 function hostFacts({ place, journalBytes, sent }: NodeHost): TemplateResult {
   const fact = (name: string, value: string) =>
     html`<li><span>${name}</span> <span translate="no">${value}</span></li>`;
@@ -97,7 +95,7 @@ function hostFacts({ place, journalBytes, sent }: NodeHost): TemplateResult {
     ${journalBytes === undefined ? nothing : fact('Journal', bytes(journalBytes))} ${traffic}</ul>`;
 }
 
-function heartbeatTable({ engine: { run } }: Board, peers: Inside['peers']): TemplateResult {
+function heartbeatTable({ ring: { run } }: Board, peers: Inside['peers']): TemplateResult {
   const row = ({ name, heartbeat, isSuspected }: Inside['peers'][number]) => html`<tr>
     <th scope="row">${nodeTag(run, name)} ${isSuspected ? html`<b>suspected</b>` : nothing}</th>
     <td translate="no">${heartbeat?.number ?? '–'}</td>

@@ -7,7 +7,7 @@ import type { Guidance } from '../../ui/board-view';
 import { styles as cardStyles } from '../../ui/key-form/key-form';
 import type { Region, Screen, Tab } from '../../ui/mode';
 import type { Board } from './board';
-import { CLIENTS } from './clients';
+import { CLIENTS } from './board';
 import { footer, ringControls, togglePause } from './controls';
 import { insidePanel } from './inside';
 import { storesTable } from './stores';
@@ -57,7 +57,7 @@ export class BoardScreen implements KeyHandler {
     );
     const description = () =>
       about ? html`<aside class="board-about" aria-label="Guide">${about()}</aside>` : nothing;
-    if (board.engine.ui.isPhone) {
+    if (board.ring.ui.isPhone) {
       // The shell opens `desk` by default, and `insp` for a selection.
       const tabs: Tab[] = [
         ...(about ? [{ id: 'guide', label: 'Guide', body: description }] : []),
@@ -82,7 +82,7 @@ export class BoardScreen implements KeyHandler {
 
   /** A clicker's Next skips a wait, or shows the next hop of a paused run. */
   clicker(): Clicker {
-    const { clock, ui } = this.board.engine;
+    const { clock, ui } = this.board.ring;
     const next = async (): Promise<void> => {
       if (clock.pace.is === 'sped-up') await clock.skip?.();
       else if (clock.hasHop) await clock.nextHop?.();
@@ -92,7 +92,7 @@ export class BoardScreen implements KeyHandler {
 
   shortcut({ key, onButton, typing }: KeyPress): (() => void) | null {
     const { board } = this;
-    const { ui } = board.engine;
+    const { ui } = board.ring;
     if (typing) return null;
     if (key === ' ' && !onButton) return () => togglePause(board);
     if (key !== 'Escape' || !ui.picked) return null;

@@ -2,13 +2,13 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
+import { keyLabel } from '../../ui/key-form/key-result';
 import { markIcon } from '../../ui/marks';
 import { nodeTag } from '../../ui/node-tag';
 import { type CopyStatement, copyStatements } from '../../ui/ring/label-statements';
 import { sign } from '../../ui/sign';
 import { SMALL_RING } from '../../ui/tint';
 import type { Board } from './board';
-import { keyNameOf } from './names';
 
 /** The marks of this many nodes fit beside a key's name. */
 const NARROW_MAX = 7;
@@ -44,9 +44,9 @@ function cellOf({ role, state, versions }: CopyStatement): Cell | undefined {
 }
 
 export function storesOf(board: Board): Stores {
-  const { run } = board.engine;
+  const { run } = board.ring;
   const rows = board.keys.map((key) => {
-    const view = board.engine.viewOf(key);
+    const view = board.ring.viewOf(key);
     const cells = new Map<string, Cell>();
     for (const copy of view ? copyStatements(run, view) : []) {
       const cell = cellOf(copy);
@@ -62,7 +62,7 @@ export function storesOf(board: Board): Stores {
 }
 
 export function storesTable(board: Board): TemplateResult {
-  const { run, ui } = board.engine;
+  const { run, ui } = board.ring;
   const { nodes, rows } = storesOf(board);
   const heading = (name: string) => {
     const index = run.nodeIndex(name);
@@ -77,7 +77,7 @@ export function storesTable(board: Board): TemplateResult {
   const row = ({ key, cells }: Stores['rows'][number]) => {
     const isSelected = key === ui.selection.key;
     return html`<tr class=${isSelected ? 'is-selected' : ''} @click=${() => board.showKey(key)}>
-      <th scope="row"><button translate="no" aria-pressed=${isSelected}>${keyNameOf(run, key)}</button></th>
+      <th scope="row"><button translate="no" aria-pressed=${isSelected}>${keyLabel(run, key)}</button></th>
       ${nodes.map((name) => cell(cells.get(name)))}</tr>`;
   };
   const used = new Set(rows.flatMap(({ cells }) => [...cells.values()]));

@@ -1,15 +1,15 @@
 /** For unit tests: a whiteboard on the real simulator, without rendering. */
 
 import type { OpKind } from '../../engine/types';
+import { simulatedPort } from '../../ports/simulated/port';
 import { isWhiteboard } from '../../state/layout';
 import { plainText } from '../../state/node-marks';
 import { openApp } from '../../state/test-engine';
 import { startWhiteboard } from '../../state/whiteboard-runs';
 import type { Draft } from '../../ui/key-form/key-client';
+import type { Client } from './board';
 import { Board } from './board';
-import type { Client } from './clients';
 import { insideOf } from './inside';
-import { SimulatedBoard } from './simulated';
 
 const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
@@ -18,7 +18,7 @@ export async function openBoard() {
   const { run, ui, session, playback } = app;
   const background: Promise<unknown>[] = [];
   ui.guard = (work) => void background.push(work);
-  const engine = new SimulatedBoard(app);
+  const engine = simulatedPort(app);
   const board = new Board(engine);
   ui.on('change', () => isWhiteboard(app) && board.update());
   ui.adjust({ subject: { kind: 'whiteboard' } });

@@ -11,7 +11,7 @@ import type { OpView, Version, WorldState } from '../../engine/types';
 import type { BoardStatement } from '../../narrator/whiteboard';
 import { boardSentence } from '../../narrator/whiteboard-words';
 import { plainText } from '../../state/node-marks';
-import { CLIENTS } from './clients';
+import { CLIENTS } from './board';
 import { insideOf } from './inside';
 import { storesOf } from './stores';
 import { type OpenBoard, openBoard } from './test-support';
@@ -76,7 +76,8 @@ async function act(tab: OpenBoard, pick: Pick, step: number): Promise<void> {
     () => others.length > 0 && board.act([{ cut: { from: [node], to: others } }]),
     () => board.act(board.remedy?.commands ?? []),
     () => board.act(board.remedy?.commands ?? []),
-    () => board.running.length > 0 && board.canGrow && board.addNode(),
+    () =>
+      board.running.length > 0 && !app.run.snap?.ring.cuts[0] && board.canGrow && board.addNode(),
     () => members.length > 1 && board.act([{ leave: { node } }]),
     () => board.setQuorum(pick(['r', 'w'] as const), pick(sizes(quorums.n))),
     () => board.reshape({ n: pick(sizes(Math.min(4, tab.engine.history.nMax))) }),
@@ -117,7 +118,7 @@ function checkCards(tab: OpenBoard, sim: Sim): void {
         length > 1 && values.length > 0 ? `${length} siblings` : (values[0] ?? 'nothing');
       // The card shortens a long merge.
       expect(result?.text).toContain(`${op.stale ? 'Stale read' : 'Read'}: ${read}`.slice(0, 24));
-    } else if (result?.is !== 'lost') expect(result?.is).toBe('saved');
+    } else if (result?.is !== 'lost') expect(['saved', 'survived']).toContain(result?.is);
     else expect(sim.key(key).alive).not.toContainEqual(op.versions[0]);
   }
 }

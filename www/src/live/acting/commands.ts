@@ -14,6 +14,7 @@ import type { Reports } from '../../engine/peer/reports';
 import type { OpKind, OpView } from '../../engine/types';
 import type { LiveFaultVerb } from '../../state/faults';
 import { listOf } from '../../state/name-lists';
+import { count } from '../../state/text';
 import { zoneForNewNode } from '../hosting/joining';
 import type { Windows } from '../hosting/windows';
 import { type Member, partitionOf, restartsAt, strandedOf } from '../observing/members';
@@ -34,6 +35,8 @@ type Verb = OpKind | LiveFaultVerb | 'heal' | 'join' | 'leave';
 type Form<V extends Verb> = Partial<NonNullable<Command[V]>> & { force?: unknown };
 type Handlers = { [V in Verb]: (form: Form<V>, client: string) => string | Promise<void> };
 
+/** How long a kill or a network partition with a time limit lasts, for people. */
+export const FAULT_TIME = count(FAULT_MS / 60_000, 'minute');
 /** A page adds no node to a ring of this size. */
 export const NODES_MAX = 102;
 const RING_IS_FULL = `The page adds nodes only up to ${NODES_MAX}.`;
@@ -111,7 +114,7 @@ export class Commands {
     const named = request.via ? this.#member(request.via) : undefined;
     const node = named && this.#reports.isLinked(named.id) ? named : this.#anyNode();
     const { op, done } = ring.client.send({ ...request, via: node.name }, async (sent) => {
-      if (this.deletesNothing(request)) return { outcome: 'ok', versions: [] };
+      if (this.#deletesNothing(request)) return { outcome: 'ok', versions: [] };
       if (!clock && ring.held) await ring.held.end('request');
       return this.#reports.call(node.id, 'request', sent, REQUEST_TIMEOUT_MS, clock);
     });
@@ -120,7 +123,7 @@ export class Commands {
   }
 
   /** Only a timestamp lets a tombstone supersede a version that the delete's read has not seen. */
-  deletesNothing({ kind, context }: Unrouted): boolean {
+  #deletesNothing({ kind, context }: Unrouted): boolean {
     const isLastWriteWins = this.#reports.view?.settings.versioning === 'last-write-wins';
     return kind === 'delete' && !isLastWriteWins && this.#ring.client.foundNothing(context);
   }
@@ -165,6 +168,14 @@ export class Commands {
       return this.#inject('restart', [{ id: killed.id, name }], (id) => faults.restart(id));
     if (!this.canAdopt(this.#member(name))) return this.fault(name, 'restart');
     await this.adopt([name]);
+  }
+
+  /** Like `restart`. The nodes that have to start here do so together. */
+  async restartAll(names: readonly string[]): Promise<void> {
+    const stored = this.#ring.members.flatMap((one) => (this.canAdopt(one) ? one.name : []));
+    const adopted = names.filter((name) => stored.includes(name));
+    const others = names.filter((name) => !adopted.includes(name));
+    await Promise.all([adopted[0] && this.adopt(adopted), ...others.map((it) => this.restart(it))]);
   }
 
   /** Starts these nodes here, from a closed tab's journals. A closed data centre returns whole. */
@@ -359,6 +370,8 @@ export class Commands {
     if (own && this.#ring.member(ownName)?.state !== 'killed') return { id: own.id, name: ownName };
     const running = members.find(({ id, state }) => state === 'up' && this.#reports.isLinked(id));
     if (members.length === 0) throw new Error('Nothing was sent, because there was no ring yet.');
+    if (members.every(({ state }) => state === 'unknown'))
+      throw new Error('Nothing was sent, because the page has no connection to any node.');
     if (!running) throw new Error('No node is running. Restart one first.');
     return running;
   }

@@ -21,6 +21,8 @@ export interface Member {
   absence?: 'moving' | 'closed';
   /** Whether this tab runs it. If it then does not report, it is starting or short of processor time. */
   isLocal?: boolean;
+  /** Whether the page reaches it without a gateway. */
+  isLinked?: boolean;
   host: Host | null;
   observed: Observed | undefined;
 }
@@ -78,6 +80,7 @@ export function membersOf(reports: Reports, local: readonly string[]): Member[] 
       state,
       observed,
       isLocal: local.includes(name),
+      isLinked: reports.isLinked(id),
       host: report ? hostOf(id, report) : null,
     };
   });

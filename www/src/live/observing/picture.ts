@@ -5,7 +5,7 @@ import { FrameHead, FrameLost, FrameMessage, FrameNode } from '../../../pkg/fram
 import { UNNAMED_CLIENT } from '../../account/outcome';
 import { HEADER, LAYOUT, STRIDE } from '../../engine/frame';
 import type { News } from '../../engine/news';
-import type { Handoff, ShownKey, Snapshot, Spot } from '../../engine/protocol';
+import type { Handoff, NodeState, ShownKey, Snapshot, Spot } from '../../engine/protocol';
 import { rangesOf } from '../../engine/ranges';
 import type {
   Holder,
@@ -284,12 +284,22 @@ export class Picture {
   /** A node that does not report is left out. Only the selected key's hints are known. */
   #nodes(view: KeyView | null): Snapshot['state']['nodes'] {
     const { members } = this.#sources;
-    const nodes = members.flatMap(({ name, state }, node) => {
+    const nodes = members.flatMap(({ name, state, isLinked, observed }, node) => {
       const hints = (view?.holders ?? []).flatMap((holder) => {
         const owner = members[holder.hint_for ?? -1];
         return holder.node === node && owner ? { for: owner.name, key: view?.key ?? '' } : [];
       });
-      return state === 'unknown' ? [] : [[name, { state: this.#stateOf(node), hints }]];
+      const { runtime, acceptsFaults, node: own } = observed?.report ?? {};
+      const reported: NodeState = {
+        state: this.#stateOf(node),
+        hints,
+        runtime,
+        isRefilling: own?.is_refilling,
+        isJoining: own?.membership === 'joining',
+        isUnlinked: !isLinked,
+        refusesFaults: !acceptsFaults,
+      };
+      return state === 'unknown' ? [] : [[name, reported]];
     });
     return Object.fromEntries(nodes);
   }

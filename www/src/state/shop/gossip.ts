@@ -65,3 +65,18 @@ export const isNewer = (one: Heartbeat, other: Heartbeat): boolean =>
 
 export const areSameFaults = (one: Faults | undefined, other: Faults): boolean =>
   JSON.stringify([one?.down, one?.cuts]) === JSON.stringify([other.down, other.cuts]);
+
+/** Records what the nodes learn about one of them. */
+export interface GossipRecorder {
+  now(): number;
+  /** Returns the members in their order on the ring, and those that have left. */
+  nodes(): GossipNode[];
+  /** Returns the latest join or removal, unless the page has learned of it before `since_ms`. */
+  latestChange(since_ms?: number): Change | undefined;
+  /** Returns the topic of the member that went down last, or of this one, while it is down. */
+  latestFailure(about?: string): Topic | undefined;
+  /** Starts to record what the nodes learn about one of them, in place of any other recording. */
+  record(about: number, from_ms: number): Recording;
+  /** Call it when the picture closes. */
+  release(): void;
+}

@@ -1,6 +1,13 @@
 /** What the page knows of a ring's health and of its latest incident. */
 
-import type { HealthReport, Incident, LostWrite, RunAction } from '../../engine/types';
+import type {
+  HealthReport,
+  Incident,
+  LostWrite,
+  Ring,
+  RunAction,
+  RunSettings,
+} from '../../engine/types';
 import type { Zone } from './zones';
 
 export interface Situation {
@@ -49,6 +56,53 @@ export interface Situation {
     /** Whether a member reports a key. The latest check may be older, or have skipped a held write. */
     hasKeys?: boolean;
   };
+}
+
+export interface Offer {
+  label: string;
+  act(): unknown;
+  /** A node that it kills. */
+  kills?: string;
+}
+
+/** The shop's one sentence, and its main button. */
+export interface Prompt {
+  text: string;
+  /** Absent while the ring recovers by itself. */
+  offer?: Offer;
+  /** The button's label without an offer. */
+  waiting?: string;
+  /** They stand beside the main button, and end the faults that it does not. */
+  undos?: Offer[];
+  /** Declines the offer. */
+  skip?(): void;
+  /** Replaces the menu of tasks. */
+  aside?: unknown;
+  /** Set if it only says that the shop is idle. This short form follows a recovery's verdict. */
+  idleNote?: string;
+}
+
+/** The next step toward a fault that the user causes outside the page. */
+export interface PowerCut extends Prompt {
+  /** Whether the user has prepared it, and has begun nothing else since. */
+  isUnderway: boolean;
+}
+
+export interface ShopSituation extends Situation {
+  ring: Ring;
+  /** The nodes that have crashed. A paused node is down, but is not among them. */
+  crashed: readonly string[];
+  settings: Pick<RunSettings, 'failure_detection' | 'load_shedding'>;
+  /** The node whose removal was the latest change of membership, and who has taken its ranges. */
+  takeover?: { from: string; by: readonly string[] };
+  /** The number of each node's colour, if that is not its index. */
+  tints?: readonly number[];
+  /** How many more nodes a real ring can take. */
+  room?: number;
+  /** The real nodes that this page may neither kill nor cut off. */
+  refusingFaults?: readonly string[];
+  /** The ways in which real nodes can lose their power: a window closes, or a server stops. */
+  powerCuts?: { window?: PowerCut; server?: PowerCut };
 }
 
 /** Moves the lost writes of a visitor's own keys out of a report, so that none counts as a cart. */

@@ -42,7 +42,3 @@ export function reconnections({ cuts, nodes }: Ring, zone: string): Command[] {
       : [];
   return cuts.flatMap(({ from, to }) => [...around(from, to), ...around(to, from)]);
 }
-
-/** Says why the page adds no node now, or returns ''. A cut separates only the nodes that it lists. */
-export const joinObstacle = ({ cuts }: Ring): string =>
-  cuts.length > 0 ? 'End the network partition first: a new node would connect its sides.' : '';

@@ -2,8 +2,9 @@
 
 import { keyError } from '../../../shared/key';
 import { markedAccountOf } from '../../account/account';
-import type { Facts } from '../../account/facts';
+import { type Facts, factsOf } from '../../account/facts';
 import type { OpView } from '../../engine/types';
+import type { RingPort } from '../../state/ring-port';
 import { isShopCart } from '../../state/shop/scenario';
 import { visible } from '../invisible';
 import { CLIENTS } from './key-client';
@@ -15,10 +16,15 @@ function isOutdated({ snap }: Facts, { kind, key, started_ms, latency_ms }: OpVi
 }
 
 /** Gives the marked account of the latest request for a key, or else of its copies. */
-export function ownKeyAccount(key: string, facts: Facts | undefined): string {
+export function ownKeyAccount(ring: RingPort, key: string): string {
   if (keyError(key)) return 'Type a key to see which nodes store it.';
-  if (facts?.view?.key !== key) return 'Asking the nodes what they store of this key…';
-  const requests = facts.requests.map((op) =>
+  const { run } = ring;
+  const view = ring.viewOf(key);
+  if (!run.snap || !view) return 'Asking the nodes what they store of this key…';
+  const { actions = run.actions, ownLost = [] } = ring.situation() ?? {};
+  const lost = [...(run.snap.health?.lost ?? []), ...ownLost];
+  const facts = factsOf(run, { ...run.snap, actions: [...actions] }, { view, lost });
+  const requests = ring.requests.map((op) =>
     op.client === CLIENTS[0] ? { ...op, client: 'You' } : op,
   );
   const latest = requests.find((op) => op.key === key);

@@ -1,31 +1,32 @@
 /** The form's choices and words. tests/screen/own-key.test.mjs runs its client on both kinds of ring. */
 
 import { expect, test } from 'vitest';
+import { UiState } from '../../state/ui-state';
 import { KeyClient } from './key-client';
 import { placeText, resultText } from './key-words';
 
-/** Each request is pending at first, then succeeds, and takes a millisecond. */
-function recordingClient() {
+/** Each request succeeds, and takes a millisecond. */
+function recordingClient(name?: string) {
   const [sent, situation] = [[], { sides: [[...'ABCDE']], actions: [] }];
-  const ring = {
-    requests: () => sent,
-    async send(request) {
-      const op = { ...request, id: `r${sent.length}`, started_ms: sent.length, outcome: 'pending' };
-      sent.unshift(op);
-      await Promise.resolve();
-      op.outcome = 'ok';
-    },
-    show: async () => {},
-    placement: () => ({ replicas: [...'EB'] }),
-    nodes: () => [...'ABCD'],
-    situation: () => situation,
+  const nodes = [...'ABCDE'].map((name) => ({ name }));
+  const states = Object.fromEntries([...'ABCD'].map((name) => [name, { state: 'up' }]));
+  const run = {
+    snap: { ring: { nodes }, state: { nodes: states } },
+    spots: new Map([['k', { list: [4, 1] }]]),
+    nodeName: (node) => nodes[node].name,
   };
-  const client = new KeyClient(ring);
+  async function send(request) {
+    const id = `r${sent.length}`;
+    sent.unshift({ ...request, id, started_ms: sent.length, outcome: 'ok', versions: [{}] });
+    return id;
+  }
+  const ring = { run, ui: new UiState(), requests: sent, receipts: sent, send, show() {} };
+  const client = new KeyClient({ ...ring, situation: () => situation }, { name });
   const put = async (choices = {}, key = 'k') => {
     await Object.assign(client, choices).send('put', key, 'v');
     return [sent[0].via, sent[0].context];
   };
-  return { client, ring, sent, situation, put };
+  return { client, sent, situation, put };
 }
 
 test('a context belongs to one client and key, and does not cross a partition', async () => {
@@ -54,11 +55,10 @@ test('a context belongs to one client and key, and does not cross a partition', 
 });
 
 test('a first delete reads, a kept sibling passes its get, and only a put has content', async () => {
-  const { client, ring, sent } = recordingClient();
-  ring.participant = () => 'K4';
+  const { client, sent } = recordingClient('K4');
   for (const kind of ['delete', 'delete', 'get']) await client.send(kind, 'k', 'v', { a: '1' });
   for (const kept of [{ value: 'b,a ' }, { deleted: true }])
-    await client.keep({ id: 'g', key: 'k' }, kept);
+    await client.keep({ id: 'g', key: 'k', versions: [{}] }, kept);
   const fields = ({ client, kind, context, value, metadata }) =>
     [client, kind, context, value, metadata].filter(Boolean).join(' ');
   expect(sent.map(fields).reverse()).toEqual([
@@ -72,10 +72,8 @@ test('a first delete reads, a kept sibling passes its get, and only a put has co
 });
 
 test('a hash is a share of the ring', () => {
-  expect(placeText({ hash: 'f'.repeat(32), replicas: [] })).toBe('99% round the ring.');
-  expect(placeText({ hash: '4'.padEnd(32, '0'), replicas: ['A'] })).toBe(
-    '25% round the ring. Replica: A.',
-  );
+  expect(placeText('f'.repeat(32), [])).toBe('99% round the ring.');
+  expect(placeText('4'.padEnd(32, '0'), ['A'])).toBe('25% round the ring. Replica: A.');
 });
 
 const versions = (nodes: string) =>
@@ -95,12 +93,8 @@ test.each([
   ],
   [{}, 'k was saved. The put supersedes nothing.'],
   [{ context: 'ABC' }, 'k was saved. The put supersedes “A”, “B” and “C”.'],
-  [{ context: 'ABCD', kind: 'delete' }, 'k was deleted. The delete supersedes 4 versions.'],
+  [{ context: 'ABCD', kind: 'delete' }, 'The delete of k succeeded. It supersedes 4 versions.'],
   [{ context: 'd' }, 'k was saved. The put supersedes a tombstone.'],
-  [
-    { kind: 'delete' },
-    'k could not be read first, so it may still have its value. Get it, and delete it again.',
-  ],
   [{ context: 'forgotten' }, 'k was saved.'],
   [
     { versioning: 'last-write-wins' },

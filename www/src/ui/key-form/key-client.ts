@@ -1,50 +1,17 @@
-/** A visitor's puts and gets, on a simulated or a real ring: their node, context and metadata. */
+/** A visitor's puts and gets: their node, context and metadata. */
 
 import { VALUE_BYTES_MAX } from '../../../shared/generated/limits.ts';
 import { checkKey } from '../../../shared/key';
 import { listed } from '../../../shared/prose.ts';
-import type { Facts } from '../../account/facts';
+import { membersIn, runningIn } from '../../engine/members';
 import type { OpKind, OpView, Version } from '../../engine/types';
-import type { Situation } from '../../state/shop/situation';
+import { obstacleToDelete } from '../../state/obstacles';
+import type { Receipt, RingPort, RingRequest } from '../../state/ring-port';
+import type { ShopSituation } from '../../state/shop/situation';
 import { asZones } from '../../state/shop/zones';
-import type { Receipt } from '../../state/whiteboard';
 import { groupOf } from '../node-groups';
 
 export type Metadata = Record<string, string>;
-
-export interface KeyRequest {
-  kind: OpKind;
-  key: string;
-  client: string;
-  value?: string;
-  metadata?: Metadata;
-  via?: string;
-  /** The name of an earlier request, whose context goes along. */
-  context?: string;
-}
-
-export interface Placement {
-  /** The key's MD5 hash in hex. */
-  hash: string;
-  /** Empty until the ring shows the key. */
-  replicas: string[];
-}
-
-/** For a card that keeps to one node, even while that node is down. */
-export interface NodeChoice {
-  members(): readonly string[];
-  /** The node of a card whose visitor has not chosen one. */
-  usual(): string;
-  /** Says why a node cannot serve a request, if it cannot. */
-  outage(node: string): unknown;
-}
-
-/** For a ring with given numbers, on which a position can take the place of a key. */
-export interface Positions {
-  /** Resolves once the request has begun, to the key that was generated for the position. */
-  send(position: string, request: Omit<KeyRequest, 'key'>): Promise<string>;
-  nameOf(key: string): string;
-}
 
 /** What a visitor has entered in a card. `via` is empty until she has chosen a node. */
 export interface Draft {
@@ -56,40 +23,27 @@ export interface Draft {
 /** By default, a write passes the client's own latest context. */
 export type ContextChoice = { is: 'own' | 'none' } | { is: 'other'; id: string };
 
-/** What the card needs of a ring. */
-export interface KeyRing {
-  /** The page's own requests, newest first. */
-  requests(): readonly OpView[];
-  /** Like `requests`, but with those that are too old for that list. */
-  receipts?(): readonly Receipt[];
-  /** Resolves once the request has its outcome. */
-  send(request: KeyRequest): Promise<void>;
-  /** Selects a key in the picture, or none. */
-  show(key: string): Promise<void>;
+/** The whiteboard of a card. Such a card keeps to one node, even while that node is down. */
+export interface CardBoard {
+  /** The node of a card whose visitor has not chosen one. */
+  usualNode(): string;
+  showKey(key: string): void;
   /** Shows where a key belongs while it is typed. */
-  preview?(key: string): void;
-  placement(key: string): Placement | undefined;
-  /** What is known of the selected key, for its account. */
-  facts(): Facts | undefined;
-  /** The running nodes that the page can ask. */
-  nodes(): string[];
-  situation(): Partial<Pick<Situation, 'sides' | 'zones' | 'actions' | 'ownLost'>> | null;
-  versioning(): string;
+  previewKey(key: string): void;
+  /** Sends a request with the board's quorum, and resolves to its id. A lesson may send none. */
+  begin(request: RingRequest): Promise<string>;
+}
+
+export interface CardOptions {
+  /** The card changes it in place, so that its owner can store it. */
+  draft?: Draft;
+  title?: string;
   /**
    * The name that all requests carry, if the visitor cannot choose it. A client whose name is empty
    * has seen the responses to all others.
    */
-  participant?(): string | undefined;
-  /** Without it, a request goes to any running node. */
-  readonly nodeChoice?: NodeChoice;
-  positions?(): Positions | undefined;
-  /** Returns the label of a version's clock among its siblings. */
-  clockOf?(version: Version, siblings: readonly Version[]): string;
-  /** Tells whether an acknowledged write is stored nowhere. */
-  isLost?(write: OpView): boolean;
-  /** The address of the ring's keys in the HTTP API, if a server has one. */
-  keysAddress?(): string | undefined;
-  changed(): void;
+  name?: string;
+  board?: CardBoard;
 }
 
 /** Each client has its own context, so two of them can write concurrently. */
@@ -104,7 +58,7 @@ function checkSize(value: string, metadata: Metadata): void {
 }
 
 /** Only a put has content. Throws if that is too large. */
-function contentOf(kind: OpKind, value: string, metadata: Metadata): Partial<KeyRequest> {
+function contentOf(kind: OpKind, value: string, metadata: Metadata): Partial<RingRequest> {
   if (kind !== 'put') return {};
   checkSize(value, metadata);
   return Object.keys(metadata).length > 0 ? { value, metadata } : { value };
@@ -117,26 +71,40 @@ export class KeyClient {
   /** It applies to the next write only. */
   chosenContext: ContextChoice = { is: 'own' };
 
+  readonly draft: Draft;
+
   constructor(
-    private readonly ring: KeyRing,
-    readonly draft: Draft = { key: '', value: '', via: '' },
-  ) {}
+    readonly ring: RingPort,
+    readonly options: CardOptions = {},
+  ) {
+    this.draft = options.draft ?? { key: '', value: '', via: '' };
+  }
 
   /** The node that takes the next request. Empty for any running node. */
   get node(): string {
-    const { nodeChoice } = this.ring;
     const { via } = this.draft;
-    if (!nodeChoice) return this.nodes.includes(via) ? via : '';
-    return nodeChoice.members().includes(via) ? via : nodeChoice.usual();
+    return this.choices.includes(via) ? via : (this.options.board?.usualNode() ?? '');
+  }
+
+  /** What the visitor can choose for `node`. */
+  get choices(): string[] {
+    const { snap } = this.ring.run;
+    if (!this.options.board) return ['', ...this.nodes];
+    return snap ? membersIn(snap.ring) : [];
   }
 
   get name(): string {
-    return this.ring.participant?.() ?? this.chosenName;
+    return this.options.name ?? this.chosenName;
+  }
+
+  /** A whiteboard's card chooses a node, and not a side. */
+  get #situation(): ShopSituation | null {
+    return this.options.board ? null : this.ring.situation();
   }
 
   /** Empty unless a network partition divides the ring. */
   get sides(): { label: string; nodes: readonly string[]; isChosen: boolean }[] {
-    const { sides: all = [], zones = [] } = this.ring.situation() ?? {};
+    const { sides: all = [], zones = [] } = this.#situation ?? {};
     const sides = [...all].sort((one, other) => other.length - one.length);
     const chosen = sides.find((nodes) => nodes.includes(this.chosenSide)) ?? sides[0];
     return (sides.length > 1 ? sides : []).map((nodes) => ({
@@ -148,21 +116,22 @@ export class KeyClient {
 
   /** The nodes that can take the next request. */
   get nodes(): string[] {
-    const side = this.side;
-    return this.ring.nodes().filter((node) => !side || side.includes(node));
+    const { side } = this;
+    const { snap } = this.ring.run;
+    const linked = snap ? runningIn(snap).filter((it) => !snap.state.nodes[it]?.isUnlinked) : [];
+    return linked.filter((node) => !side || side.includes(node));
   }
 
   /** Newest first. */
   get requests(): OpView[] {
-    return this.ring.requests().filter(this.#isOwn);
+    return this.ring.requests.filter(this.#isOwn);
   }
 
   #isOwn = ({ client }: Receipt): boolean => this.name === '' || client === this.name;
 
   /** Returns every client's successful requests for a key, newest first. Each has a context. */
   contextsOf(key: string): Receipt[] {
-    const receipts = this.ring.receipts?.() ?? this.ring.requests();
-    return receipts.filter((one) => one.key === key && one.outcome === 'ok');
+    return this.ring.receipts.filter((one) => one.key === key && one.outcome === 'ok');
   }
 
   /** Returns the response whose context the next write of a key passes. */
@@ -183,30 +152,66 @@ export class KeyClient {
   ): Promise<void> {
     checkKey(key);
     const content = contentOf(kind, value, metadata);
-    await this.ring.show(key);
+    await this.show(key);
     const request = { key, client: this.name, via: this.#via(key) };
-    // A delete without a context would supersede nothing.
-    if (kind === 'delete' && this.chosenContext.is === 'own' && !this.lastSeen(key)) {
-      const latest = this.requests[0]?.id;
-      await this.ring.send({ ...request, kind: 'get' });
-      const wasUndone = this.requests[0]?.id === latest;
+    const isChosen = this.chosenContext.is !== 'own';
+    if (kind === 'delete' && !isChosen && !this.lastSeen(key)) {
+      const read = await this.outcomeOf(await this.#begin({ ...request, kind: 'get' }));
+      const wasUndone = !read;
       if (wasUndone) return;
     }
-    const context = kind === 'get' ? undefined : (seen ?? this.contextFor(key))?.id;
+    const context = kind === 'get' ? undefined : (seen ?? this.contextFor(key));
+    const { versioning } = this.ring.run;
+    const obstacle = kind === 'delete' && obstacleToDelete(versioning, context, isChosen);
+    if (obstacle) throw new Error(obstacle);
     if (kind !== 'get') this.chosenContext = { is: 'own' };
-    await this.ring.send({ ...request, kind, context, ...content });
+    await this.outcomeOf(await this.#begin({ ...request, kind, context: context?.id, ...content }));
   }
 
   /** Sends a request for the key at a position. Resolves to that key, once the request has begun. */
   async sendAt(kind: OpKind, position: string, value: string, metadata: Metadata): Promise<string> {
-    const positions = this.ring.positions?.();
-    if (!positions) throw new Error('This ring has no numbered positions. Type a key.');
+    const { ring } = this;
+    if (!ring.positionOf) throw new Error('This ring has no numbered positions. Type a key.');
     const request = { kind, client: this.name, via: this.node || undefined };
-    return positions.send(position, { ...request, ...contentOf(kind, value, metadata) });
+    const content = contentOf(kind, value, metadata);
+    const id = await this.#begin({
+      ...request,
+      ...content,
+      key_at: await ring.positionOf(position),
+    });
+    const key = ring.requests.find((op) => op.id === id)?.key ?? ring.ui.selection.key;
+    await this.show(key);
+    return key;
   }
 
-  /** Replaces the siblings that a get has returned by one of them, exactly as it was stored. */
-  keep(get: Receipt, { value, metadata, deleted }: Version): Promise<void> {
+  /** Selects a key in the picture, or none. A whiteboard always has one. */
+  async show(key: string): Promise<void> {
+    const { board } = this.options;
+    if (!board) await this.ring.show(key);
+    else if (key) board.showKey(key);
+  }
+
+  /** Resolves to a request once it has its outcome, or to nothing if the run no longer has it. */
+  outcomeOf(id: string): Promise<OpView | undefined> {
+    const { ring } = this;
+    return new Promise((resolve) => {
+      const check = (): void => {
+        const request = ring.requests.find((op) => op.id === id);
+        if (request?.outcome === 'pending') return;
+        ring.ui.off('change', check);
+        resolve(request);
+      };
+      ring.ui.on('change', check);
+      check();
+    });
+  }
+
+  #begin(request: RingRequest): Promise<string> {
+    return this.options.board?.begin(request) ?? this.ring.send({ ...request, isDirect: true });
+  }
+
+  /** Replaces the siblings that a get has returned by one of them, or by their merge. */
+  keep(get: Receipt, { value, metadata, deleted }: Partial<Version>): Promise<void> {
     if (deleted) return this.send('delete', get.key, '', {}, get);
     if (typeof value !== 'string') throw new Error('The page cannot write a binary value.');
     return this.send('put', get.key, value, metadata, get);
@@ -218,12 +223,12 @@ export class KeyClient {
   }
 
   /**
-   * Returns this client's latest response for a key. On a ring that reports its partitions, a
-   * context does not cross one, so that writes on two sides are concurrent.
+   * Returns this client's latest response for a key. A client that stands for one on each side of a
+   * partition takes no context across it, so that writes on two sides are concurrent.
    */
   lastSeen(key: string): Receipt | undefined {
     const here = this.side?.[0] ?? this.node;
-    const actions = this.ring.situation()?.actions ?? [];
+    const actions = this.name === '' ? this.ring.run.actions : (this.#situation?.actions ?? []);
     const cuts = actions.filter(({ kind, to_ms }) => kind === 'cut' && to_ms === undefined);
     const isBeyond = ({ via, started_ms }: OpView) =>
       here &&
@@ -235,12 +240,18 @@ export class KeyClient {
     return this.contextsOf(key).find((one) => this.#isOwn(one) && !beyond.has(one.id));
   }
 
+  /** Empty until the ring has shown the key. */
+  replicasOf(key: string): string[] {
+    const { run } = this.ring;
+    return run.spots.get(key)?.list.map((node) => run.nodeName(node)) ?? [];
+  }
+
   #via(key: string): string | undefined {
     const { nodes, node } = this;
     if (node) return node;
     if (!this.side) return undefined;
     if (nodes.length === 0)
       throw new Error('No node on this side can be asked. Choose another side.');
-    return this.ring.placement(key)?.replicas.find((node) => nodes.includes(node)) ?? nodes[0];
+    return this.replicasOf(key).find((node) => nodes.includes(node)) ?? nodes[0];
   }
 }

@@ -2,8 +2,8 @@
 
 import { html, type TemplateResult } from 'lit';
 import type { OpView, Version } from '../../engine/types';
+import type { Receipt } from '../../state/ring-port';
 import { merged, shortened } from '../../state/text';
-import type { Receipt } from '../../state/whiteboard';
 import { visible } from '../invisible';
 import type { Metadata } from './key-client';
 import { textBox } from './key-controls';

@@ -61,7 +61,12 @@ export class MetadataFields {
     ];
   }
 
-  /** Leaves only the pairs that the visitor has typed or edited. */
+  /** From now on the pairs belong to their key, like those that a get has filled in. */
+  markSent(): void {
+    for (const pair of this.pairs) this.#asFilled(pair);
+  }
+
+  /** Leaves only the pairs that the visitor has typed or edited since her last put. */
   dropFilled(): void {
     this.#show(this.pairs.filter((pair) => !this.#filled.has(pair)));
   }

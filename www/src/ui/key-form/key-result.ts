@@ -2,8 +2,12 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { OpKind, OpView, Version } from '../../engine/types';
+import { dotOf, looksOrdered } from '../../state/dots';
+import { isLostWrite } from '../../state/losses';
+import { REQUEST_NOUNS } from '../../state/request-names';
+import type { Receipt, RingPort } from '../../state/ring-port';
+import type { RunView } from '../../state/run-store';
 import { clockText, shortened, valueText } from '../../state/text';
-import type { Receipt } from '../../state/whiteboard';
 import { visible } from '../invisible';
 import { type Mark, markIcon } from '../marks';
 import { sign } from '../sign';
@@ -11,25 +15,29 @@ import { hasSiblings } from './key-merge';
 
 const VERSIONS_MAX = 4;
 const PENDING: Record<OpKind, string> = { put: 'Saving…', get: 'Reading…', delete: 'Deleting…' };
-const NOUNS: Record<OpKind, string> = { put: 'write', get: 'read', delete: 'delete' };
 
 export interface Result {
-  is: 'pending' | 'saved' | 'lost' | 'failed' | 'read' | 'stale' | 'siblings';
+  is: 'pending' | 'saved' | 'lost' | 'survived' | 'failed' | 'read' | 'stale' | 'siblings';
   text: string;
 }
-
-export type ClockLabel = (version: Version, siblings: readonly Version[]) => string;
 
 const MARKS: Record<Exclude<Result['is'], 'pending'>, Mark> = {
   saved: 'succeeded',
   lost: 'lost',
+  survived: 'siblings',
   failed: 'failed',
   read: 'succeeded',
   stale: 'stale',
   siblings: 'siblings',
 };
 
-export const counters = ({ clock }: Version): string => `[${clockText(clock)}]`;
+/** Counters alone would make some dotted siblings look ordered. Those are named by their dots. */
+export function clockLabel(run: RunView, version: Version, siblings: readonly Version[]): string {
+  const dot = run.versioning === 'dotted' && looksOrdered(siblings) && dotOf(run, version);
+  return dot ? `dot ${dot}` : `[${clockText(version.clock)}]`;
+}
+
+export const keyLabel = (run: RunView, key: string): string => visible(shortened(run.keyName(key)));
 
 export const valueLabel = ({ value }: Version): string =>
   visible(shortened(valueText(value))) || '(empty)';
@@ -42,15 +50,18 @@ function contentLabel(response: Pick<Receipt, 'versions'>): string {
 
 export const contextLabel = (receipt: Receipt): string =>
   shortened(
-    `${receipt.client ? `${receipt.client}’s` : 'The'} ${NOUNS[receipt.kind]}: ${contentLabel(receipt)}`,
+    `${receipt.client ? `${receipt.client}’s` : 'The'} ${REQUEST_NOUNS[receipt.kind]}: ${contentLabel(receipt)}`,
   );
 
-export function resultOf(request: OpView, isLost: boolean): Result {
+export function resultOf(ring: RingPort, request: OpView): Result {
   const { kind, outcome, stale } = request;
   if (outcome === 'pending') return { is: 'pending', text: PENDING[kind] };
   if (outcome !== 'ok')
     return { is: 'failed', text: `Failed: ${outcome === 'timeout' ? 'timed out' : 'rejected'}` };
-  if (isLost) return { is: 'lost', text: 'Saved, but lost' };
+  const view = ring.viewOf(request.key);
+  if (view && isLostWrite(ring.run, view, request)) return { is: 'lost', text: 'Saved, but lost' };
+  if (kind === 'delete' && view?.alive.some(({ deleted }) => !deleted))
+    return { is: 'survived', text: 'Deleted, but a value remains' };
   if (kind !== 'get') return { is: 'saved', text: kind === 'delete' ? 'Deleted' : 'Saved' };
   const content = contentLabel(request);
   if (stale) return { is: 'stale', text: `Stale read: ${content}` };
@@ -62,9 +73,9 @@ export const resultLine = ({ is, text }: Result): TemplateResult =>
     <span>${text}</span></p>`;
 
 /** Lists versions with one line for each. */
-export function briefVersions(versions: readonly Version[], clockOf: ClockLabel): TemplateResult {
+export function briefVersions(run: RunView, versions: readonly Version[]): TemplateResult {
   const item = (version: Version) => html`<li translate="no"><b>${valueLabel(version)}</b>
-    <span>${clockOf(version, versions)}</span></li>`;
+    <span>${clockLabel(run, version, versions)}</span></li>`;
   const others = versions.length - VERSIONS_MAX;
   return html`<ul class="key-clocks">${versions.slice(0, VERSIONS_MAX).map(item)}
     ${others > 0 ? html`<li>and ${others} more</li>` : nothing}</ul>`;

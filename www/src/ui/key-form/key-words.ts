@@ -2,10 +2,9 @@
 
 import { listed, plural } from '../../../shared/prose.ts';
 import type { OpView, Version } from '../../engine/types';
+import { looksOrdered } from '../../state/dots';
 import { count, shortened, valueText } from '../../state/text';
-import { descendsFrom } from '../../state/versions';
 import { visible } from '../invisible';
-import type { Placement } from './key-client';
 
 const QUOTED_MAX = 3;
 
@@ -27,7 +26,8 @@ const OTHER_EFFECTS: Record<string, string> = {
   'record-clock': 'supersedes the stored versions only if its client has seen them all',
 };
 
-export function placeText({ hash, replicas }: Placement): string {
+/** `hash` is a key's MD5 hash in hex. */
+export function placeText(hash: string, replicas: readonly string[]): string {
   const percent = Math.floor((100 * Number.parseInt(hash.slice(0, 8), 16)) / 2 ** 32);
   const place = `${percent}% round the ring.`;
   return replicas.length > 0
@@ -46,17 +46,11 @@ export function resultText(op: OpView, requests: readonly OpView[], versioning: 
   if (kind === 'get') {
     if (versions.length === 0) return `${key} was not found.`;
     if (versions.length === 1) return `${key} has the value:`;
-    const seemsOrdered = versions.some((one) =>
-      versions.some((other) => other !== one && descendsFrom(other.clock, one.clock)),
-    );
-    return `${key} has ${versions.length} siblings${seemsOrdered ? ', although their counters look ordered' : ''}:`;
+    return `${key} has ${versions.length} siblings${looksOrdered(versions) ? ', although their counters look ordered' : ''}:`;
   }
-  // The form passes no context with a delete only if its read has failed.
-  if (kind === 'delete' && !context && versioning !== 'last-write-wins')
-    return `${key} could not be read first, so it may still have its value. Get it, and delete it again.`;
-  const done = `${key} was ${kind === 'put' ? 'saved' : 'deleted'}.`;
+  const done = kind === 'put' ? `${key} was saved.` : `The delete of ${key} succeeded.`;
   const seen = requests.find(({ id }) => id === context);
   return context && !seen
     ? done
-    : `${done} The ${kind} ${OTHER_EFFECTS[versioning] ?? effectOf(seen)}.`;
+    : `${done} ${kind === 'put' ? 'The put' : 'It'} ${OTHER_EFFECTS[versioning] ?? effectOf(seen)}.`;
 }

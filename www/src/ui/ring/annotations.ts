@@ -5,6 +5,7 @@ import type { KeyView, OpView } from '../../engine/types';
 import type { App } from '../../state/app';
 import { isFirstMinute } from '../../state/layout';
 import { lessonLook } from '../../state/lesson-look';
+import { lostWrite } from '../../state/losses';
 import type { RunView } from '../../state/run-store';
 import { isShop } from '../../state/shop/scenario';
 import type { Spotlight } from '../../state/ui-state';
@@ -18,7 +19,6 @@ import { drawExchanges, drawNews } from './gossip';
 import { keyAt } from './key';
 import { drawLabel, type Label, type Style, type Typeset, typeset } from './label';
 import { clientLabel, clientLabels, loadLabels, replicaLabels, sharedLabels } from './labels';
-import { lostWrite } from './losses';
 import { keyText } from './numbers';
 import {
   boxAround,

@@ -5,10 +5,10 @@
 
 import type { ShownKey } from '../../engine/protocol';
 import type { Holder, KeyView, OpView, Version } from '../../engine/types';
+import { hasLostBuffer, latestCrash, lostWrite, wasErasedSince } from '../../state/losses';
 import type { RunView } from '../../state/run-store';
-import { descendsFrom, hasMade, includes, makerOf, wasDeleted } from '../../state/versions';
+import { descendsFrom, hasMade, includes, wasDeleted } from '../../state/versions';
 import { stateWord } from '../names';
-import { hasLostBuffer, latestCrash, lostWrite, wasErasedSince } from './losses';
 
 export interface CopyStatement {
   node: number;
@@ -111,34 +111,6 @@ export function copyStatements(
       loss: versions.length === 0 && hasLostBuffer(run, view, node) ? { is: 'buffer' } : lost,
     };
   });
-}
-
-/**
- * Whether comparing the versions' clocks counter by counter would order two concurrent ones. A
- * dotted version vector can have gaps, which a list of counters does not show.
- */
-export function needsDots(run: RunView, { alive, holders }: KeyView): boolean {
-  const hasOrder = (siblings: readonly Version[]): boolean =>
-    siblings.some((one) =>
-      siblings.some((other) => other !== one && descendsFrom(other.clock, one.clock)),
-    );
-  const dots = run.snap?.dots;
-  const isDotted = dots ? Object.keys(dots).length > 0 : run.versioning === 'dotted';
-  return isDotted && [alive, ...holders.map(({ versions }) => versions)].some(hasOrder);
-}
-
-/** Returns a version's dot, such as `A:2`, if the page knows it. */
-export function dotOf(run: RunView, version: Version): string | undefined {
-  const { dots, ops = [] } = run.snap ?? {};
-  if (dots) return dots[version.id];
-  const entries = Object.entries(version.clock);
-  const write = makerOf(version, ops);
-  // A request names only one of its coordinators.
-  const coordinator = write?.made?.length === 1 && write.coordinator;
-  const [own, other] = entries.filter(
-    ([actor]) => entries.length === 1 || actor.split('~')[0] === coordinator,
-  );
-  return other ? undefined : own?.join(':');
 }
 
 const clientOf = (op: OpView): string => op.client ?? 'Client';

@@ -3,9 +3,9 @@
 import { expect, test } from 'vitest';
 import { LESSONS } from '../../state/content/lessons';
 import { CART, FIRST_MINUTE } from '../../state/content/scenarios';
+import { lostWrite } from '../../state/losses';
 import { openApp } from '../../state/test-engine';
 import { clientLabels, replicaLabels } from './labels';
-import { lostWrite } from './losses';
 import { transfersOf } from './transfers';
 
 /** Opens a step, counted from 1, and runs it to its end. */

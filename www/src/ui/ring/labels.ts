@@ -2,6 +2,7 @@
 
 import type { KeyView, OpView, Version } from '../../engine/types';
 import type { Look } from '../../state/content/format';
+import { dotOf, needsDots } from '../../state/dots';
 import type { RunView } from '../../state/run-store';
 import { isShop, isShopCart } from '../../state/shop/scenario';
 import { cartText, clockText, count, duration, valueText } from '../../state/text';
@@ -14,8 +15,6 @@ import {
   type CopyStatement,
   clientStatements,
   copyStatements,
-  dotOf,
-  needsDots,
 } from './label-statements';
 import { tintsOf } from './turns';
 

@@ -1,36 +1,66 @@
 /** The entries of a node's menu, in the same words and order on every ring. */
 
-import type { Command } from '../../engine/actions';
-import { controlsFor, type Fault, type NodeCondition } from '../../state/faults';
+import { isOneSide, isolatedNodes, membersIn } from '../../engine/members';
+import { controlsFor, type NodeCondition } from '../../state/faults';
+import type { RingPort } from '../../state/ring-port';
+import { stateWord } from '../names';
 import type { NodeAction } from '../view';
 
-/** Returns the entries that begin or end some faults at a node. They come first. */
-export function faultActions(
-  faults: readonly Fault[],
-  node: string,
-  condition: NodeCondition,
-  act: (commands: Command[]) => unknown,
-): NodeAction[] {
-  return controlsFor(faults, condition).map((control) => ({
+type Ring = Pick<RingPort, 'run' | 'faults' | 'act' | 'conditionOf' | 'confirmRemoval'>;
+
+/** Returns the entries that begin or end a fault at a node. They come first. */
+export function faultActions(port: Ring, node: string): NodeAction[] {
+  const { run } = port;
+  const index = run.nodeIndex(node);
+  const ring = run.snap?.ring;
+  if (!ring || index < 0) return [];
+  const condition: NodeCondition = {
+    state: stateWord(run.frame.nodeState(index)),
+    others: ring.nodes.flatMap(({ name }) => (name === node ? [] : name)),
+    isIsolated: isolatedNodes(ring).includes(index),
+    isOneSide: isOneSide(ring, [index]),
+    isSlow: run.frame.nodeSlow(index) > 1,
+    hasShedding: run.settings.load_shedding,
+    ...port.conditionOf?.(node),
+  };
+  return controlsFor(port.faults, condition).map((control) => ({
     ability: control.id,
     label: control.label(node),
     title: control.title?.(node, condition),
-    act: () => act(control.commands([node], condition)),
+    act: () => port.act(control.commands([node], condition)),
   }));
 }
 
-const LABELS = {
-  followGossip: 'Follow its gossip',
-  remove: 'Remove from the ring…',
-  inspect: 'Details',
-};
+/** What a screen adds to the faults. */
+interface Extras {
+  followGossip?: (() => unknown) | false;
+  /** By default, any member but the last can be removed. */
+  isRemovable?: boolean;
+  inspect?: Pick<NodeAction, 'label' | 'act'> | false;
+}
 
-/** What else a ring can do to a node at the moment. */
-type Abilities = { [K in keyof typeof LABELS]?: Omit<NodeAction, 'label'> | false };
+export const gossipAction = (act: Extras['followGossip']): NodeAction[] =>
+  act ? [{ ability: 'followGossip', label: 'Follow its gossip', act }] : [];
 
-export function otherActions(abilities: Abilities): NodeAction[] {
-  return Object.entries(LABELS).flatMap(([name, label]) => {
-    const ability = abilities[name as keyof Abilities];
-    return ability ? { ...ability, ability: name, label } : [];
-  });
+export function nodeActions(port: Ring, node: string, extras: Extras): NodeAction[] {
+  const { followGossip, isRemovable = true, inspect } = extras;
+  const members = port.run.snap ? membersIn(port.run.snap.ring) : [];
+  const isMember = members.includes(node);
+  const confirmation: NodeAction = {
+    label: `Remove ${node} for good`,
+    title: 'Its ranges move to the other nodes for good',
+    act: () => port.act([{ leave: { node } }]),
+  };
+  const removal: NodeAction = {
+    ability: 'remove',
+    label: 'Remove from the ring…',
+    act: () => port.confirmRemoval?.(node),
+    submenu: port.confirmRemoval ? undefined : () => [confirmation],
+  };
+  return [
+    ...faultActions(port, node),
+    ...gossipAction(isMember && followGossip),
+    ...(isRemovable && isMember && members.length > 1 ? [removal] : []),
+    ...(inspect ? [{ ability: 'inspect', ...inspect }] : []),
+  ];
 }

@@ -2,20 +2,13 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import type { LostWrite } from '../../engine/types';
-import type { Situation } from '../../state/shop/situation';
+import type { Offer, Situation } from '../../state/shop/situation';
 import { count, figure, shortened, valueText } from '../../state/text';
 import { markKey } from '../mark-key';
 import { sign } from '../sign';
 import { headline, reason } from './health-words';
 import { repairNote, type Step, type StepPicture } from './incident-steps';
 import { stateEntries } from './key-states';
-
-export interface Offer {
-  label: string;
-  act(): unknown;
-  /** A node that it kills. */
-  kills?: string;
-}
 
 export interface PanelContent {
   situation: Situation;

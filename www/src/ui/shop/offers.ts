@@ -2,10 +2,9 @@
 
 import type { App } from '../../state/app';
 import type { Topic } from '../../state/shop/gossip';
-import type { Situation } from '../../state/shop/situation';
+import type { Offer, Situation } from '../../state/shop/situation';
 import { shoppersOf } from '../../state/shop/traffic';
 import type { UiState } from '../../state/ui-state';
-import type { Offer } from './health-panel';
 
 /** An offer disappears once it is taken, so the focus moves to the element around it. */
 export function keepingFocus({ label, act }: Offer, host: ParentNode, selector: string): Offer {

@@ -5,13 +5,13 @@ import { hasLeft } from '../../engine/members';
 import type { RunAction } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
 import { isShop, isShopCart, nounOf } from '../../state/shop/scenario';
+import type { ShopSituation } from '../../state/shop/situation';
 import { withOwnLosses } from '../../state/shop/situation';
 import { shoppersOf } from '../../state/shop/traffic';
 import { zonesOf } from '../../state/shop/zones';
-import { clause, sidesOf } from '../node-groups';
-import { zoneTints } from '../tint';
-import { clausesOf } from './cause-words';
-import type { ShopSituation } from './shop-ring';
+import { clause, sidesOf } from '../../ui/node-groups';
+import { clausesOf } from '../../ui/shop/cause-words';
+import { zoneTints } from '../../ui/tint';
 
 function impairmentsOf(faults: readonly RunAction[], members: number): string[] {
   const lasting = faults.filter(({ to_ms }) => to_ms === undefined);

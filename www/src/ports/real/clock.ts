@@ -6,10 +6,10 @@
 import type { TemplateResult } from 'lit';
 import type { LiveRing } from '../../live/ring';
 import type { Clicker } from '../../state/keys';
-import type { BoardClock, Pace } from '../../state/whiteboard';
+import type { Pace, RingClock } from '../../state/ring-port';
 import { mainButton } from '../../ui/main-button';
 
-export class HoldControls implements BoardClock {
+export class HoldControls implements RingClock {
   readonly rate = 1000;
   /** The replay's `endedAt` when the visitor paused it. A later fault ends the pause too. */
   #pausedReplay: number | undefined;
@@ -50,7 +50,7 @@ export class HoldControls implements BoardClock {
   }
 
   /** Once used, it stays while its hop plays, so that its button keeps the focus. */
-  get nextHop(): BoardClock['nextHop'] {
+  get nextHop(): RingClock['nextHop'] {
     const { holding } = this.ring;
     return holding?.isPaused || holding?.hasStepped ? async () => holding.nextHop() : undefined;
   }

@@ -8,9 +8,7 @@ import type { Commands } from '../../live/acting/commands';
 import { WINDOW_PARAMETER } from '../../live/hosting/window-marks';
 import type { Member } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
-import type { Situation } from '../../state/shop/situation';
-import type { Offer } from '../../ui/shop/health-panel';
-import type { PowerCut, Prompt } from '../../ui/shop/shop-ring';
+import type { Offer, PowerCut, Prompt, Situation } from '../../state/shop/situation';
 
 /** What the page can do about further windows. */
 export interface Desktop {

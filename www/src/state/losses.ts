@@ -1,9 +1,9 @@
 /** Detects that a key's latest acknowledged write is gone, everywhere or from one node. */
 
-import { isCrash, nodeOf } from '../../engine/actions';
-import type { ActionKind, KeyView, OpView } from '../../engine/types';
-import type { RunView } from '../../state/run-store';
-import { hasMade } from '../../state/versions';
+import { isCrash, nodeOf } from '../engine/actions';
+import type { ActionKind, KeyView, OpView } from '../engine/types';
+import type { RunView } from './run-store';
+import { hasMade } from './versions';
 
 /** Returns that write, if the ring's health lists it as destroyed or discarded. */
 export function lostWrite(run: RunView, view: KeyView): OpView | undefined {

@@ -4,7 +4,7 @@ import { type Command, ROUNDING_MS } from '../../engine/actions';
 import type { WorldState } from '../../engine/types';
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
-import type { BoardHistory, Shape } from '../../state/whiteboard';
+import type { RingHistory, Shape } from '../../state/ring-port';
 import { actionsSoFar, restoreWhiteboard } from '../../state/whiteboard-runs';
 import { type Entry, foundersOf, reshaped, withUsableContext } from './reshape';
 
@@ -24,7 +24,7 @@ const CORRECTIONS_MAX = 20;
 /** The engine stamps a command this long after the present. */
 const NANOSECOND_MS = ROUNDING_MS / 10;
 
-export class SimulatedHistory implements BoardHistory {
+export class SimulatedHistory implements RingHistory {
   constructor(private readonly app: Deps) {}
 
   /** They are stored with the place, so that they survive a reload. */

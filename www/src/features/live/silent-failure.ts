@@ -1,21 +1,19 @@
-/** What the picture of gossip may do to a live ring's network and traffic. */
+/** The real shop's silent failure: a kill without requests that could reveal it. */
 
-import type { LiveRing } from '../../live/ring';
+import type { RealPort } from '../../ports/real/port';
 import { FAULTS } from '../../state/faults';
 import type { Topic } from '../../state/shop/gossip';
-import type { GossipControls } from '../../ui/shop/gossip-ring';
-import type { LiveShop } from './shop';
 
 /** A coordinator goes on after its response: it waits for the other replicas, and repairs them. */
 const AFTER_RESPONSE_MS = 1_000;
 
 /** Stops the traffic, waits for its last request, kills a node, and opens the picture with `open`. */
 export async function killSilently(
-  ring: LiveRing,
-  shop: LiveShop,
+  port: RealPort,
   node: string,
   open: (topic: Topic) => void,
 ): Promise<void> {
+  const { ring } = port;
   const { shoppers } = ring;
   const reason = {};
   const isWanted = () => ring.isShop && !ring.follower.story;
@@ -23,7 +21,7 @@ export async function killSilently(
     await shoppers.wait(reason);
     await new Promise((resolve) => setTimeout(resolve, AFTER_RESPONSE_MS));
     if (!isWanted()) return;
-    await shop.act(FAULTS.kill.begin.commands([node]));
+    await port.act(FAULTS.kill.begin.commands([node]));
     await ring.reports?.refresh();
     ring.update();
     // The shop says why a kill has failed.
@@ -33,20 +31,4 @@ export async function killSilently(
   } finally {
     shoppers.goOn(reason);
   }
-}
-
-export function gossipControls(
-  ring: LiveRing,
-  shop: LiveShop,
-): Omit<GossipControls, 'nodeActions' | 'exit'> {
-  const { shoppers } = ring;
-  const refusesFaults = () =>
-    ring.members.some(({ observed }) => observed?.report?.acceptsFaults === false);
-  return {
-    network: () =>
-      ring.room || refusesFaults() ? undefined : { act: (command) => shop.act([command]) },
-    startTraffic: () => shoppers.start(ring.reports?.isMetered ?? false),
-    question: () => shop.question(),
-    home: () => (ring.isShop ? 'shop' : 'ring'),
-  };
 }

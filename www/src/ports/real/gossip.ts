@@ -3,6 +3,7 @@
 import { faultsOf, runningIds } from '../../live/observing/faults';
 import { channelsOf } from '../../live/observing/transports';
 import type { LiveRing } from '../../live/ring';
+import type { GossipRecorder } from '../../state/shop/gossip';
 import {
   type Absence,
   areSameFaults,
@@ -13,7 +14,6 @@ import {
   type Topic,
 } from '../../state/shop/gossip';
 import { tintsOf, turnsOf } from '../../ui/ring/turns';
-import type { GossipRing } from '../../ui/shop/gossip-ring';
 
 const FAULTS_MAX = 64;
 const DEPARTED_MAX = 8;
@@ -25,7 +25,7 @@ const TOGETHER_MS = 1_000;
 /** `turn` is where the ring's picture draws it. */
 type PlacedNode = GossipNode & { turn: number };
 
-export class LiveGossip implements GossipRing {
+export class LiveGossip implements GossipRecorder {
   #faults: Faults[] = [];
   #members: PlacedNode[] = [];
   #departed: PlacedNode[] = [];

@@ -1,48 +1,89 @@
-/** The whiteboard's engine, on the simulator. */
+/** The port of the simulated run. */
 
 import { type Command, changesMembership, ROUNDING_MS } from '../../engine/actions';
 import { replicasIn } from '../../engine/members';
 import type { Question, Snapshot } from '../../engine/protocol';
-import type { GossipTrace, KeyView, OpKind, Ring } from '../../engine/types';
+import type { GossipTrace, KeyView, OpKind, OpView, Ring } from '../../engine/types';
 import type { App } from '../../state/app';
 import { EXCHANGE_MS } from '../../state/detection';
 import { ALL_FAULTS } from '../../state/faults';
 import { isLearn, isWhiteboard } from '../../state/layout';
+import { obstacleTo } from '../../state/obstacles';
 import { isOfWorkload } from '../../state/request-names';
-import { typedPosition } from '../../state/typed-position';
 import type {
-  BoardEngine,
-  BoardExchange,
-  BoardRequest,
+  Abilities,
   KnownHeartbeat,
   Receipt,
-} from '../../state/whiteboard';
+  RingExchange,
+  RingPort,
+  RingRequest,
+} from '../../state/ring-port';
+import { isShop, nodeCount, ONE_TOKEN_MAX, withPlacement } from '../../state/shop/scenario';
+import type { Offer, ShopSituation } from '../../state/shop/situation';
+import { shoppersOf } from '../../state/shop/traffic';
+import { openShop, replay } from '../../state/shop-runs';
+import { toDemonstration } from '../../state/teaching';
+import { typedPosition } from '../../state/typed-position';
 import { actionsSoFar, originOf } from '../../state/whiteboard-runs';
+import { hasNumbers } from '../../ui/ring/numbers';
 import { SMALL_RING } from '../../ui/tint';
+import { SimulatedClock } from './clock';
+import { SimulatedGossip } from './gossip';
+import { SimulatedHistory } from './history';
 import { Lookup } from './lookup';
-import { SimulatedClock } from './simulated-clock';
-import { SimulatedHistory } from './simulated-history';
+import { offersFor, undosFor } from './repairs';
+import { situationOf } from './situation';
 
-type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past' | 'guide'>;
-
+/** A direct request is checked once in this time. */
+const STEP_MS = 100;
 /** While time passes, the table of heartbeats is read once in this time. */
 const HEARTBEATS_MS = 1000;
 const KINDS: readonly OpKind[] = ['put', 'get', 'delete'];
 
 const questionName = (key: string): string => `key ${key}`;
 
-export class SimulatedBoard implements BoardEngine {
+const ports = new WeakMap<App, SimulatedPort>();
+
+/** Returns the one port of a page, whichever screen asks first. */
+export function simulatedPort(app: App): SimulatedPort {
+  const port = ports.get(app) ?? new SimulatedPort(app);
+  ports.set(app, port);
+  return port;
+}
+
+function placementOffer(app: App): Offer | undefined {
+  const { config = {} } = app.run.source;
+  const isVirtual = !config.hash_space;
+  const act = () => app.ui.guard(replay(app, withPlacement(config, !isVirtual)));
+  const label = isVirtual ? 'Use one token per node' : 'Use virtual nodes';
+  return nodeCount(config) > ONE_TOKEN_MAX ? undefined : { label, act };
+}
+
+export class SimulatedPort implements RingPort {
   readonly faults = ALL_FAULTS;
   readonly clock: SimulatedClock;
+  readonly gossip: SimulatedGossip;
+  readonly can: Abilities;
   readonly #history: SimulatedHistory;
   readonly #heartbeats: Lookup<Map<string, KnownHeartbeat>>;
   readonly #formerReplicas: Lookup<Map<string, string[]>>;
   #watched: readonly string[] = [];
   #receipts: { snap: Snapshot | null; all: Receipt[] } = { snap: null, all: [] };
 
-  constructor(private readonly app: Deps) {
-    const { ui } = app;
+  constructor(private readonly app: App) {
+    const { run, ui, playback } = app;
     this.clock = new SimulatedClock(app);
+    this.gossip = new SimulatedGossip(app);
+    this.can = {
+      setTraffic: true,
+      clock: {
+        isPlaying: () => playback.player.playing,
+        hasEnded: () => run.frame.now >= run.frame.until,
+        play: () => playback.play(),
+        pass: (ms) => playback.seek(Math.min(run.frame.now + ms, playback.limit)).catch(ui.say),
+      },
+      switchPlacement: () => placementOffer(app),
+    };
     this.#history = new SimulatedHistory(app);
     this.#heartbeats = new Lookup(ui);
     this.#formerReplicas = new Lookup(ui);
@@ -57,6 +98,8 @@ export class SimulatedBoard implements BoardEngine {
 
   get startOver(): (() => Promise<void>) | undefined {
     const { run, ui } = this.app;
+    if (run.subject.kind === 'demonstration') return () => ui.go(toDemonstration());
+    if (isShop(run)) return () => openShop(this.app);
     const start = async (): Promise<void> => {
       const origin = originOf(this.app);
       await ui.go({ subject: run.subject, isFresh: true });
@@ -72,6 +115,15 @@ export class SimulatedBoard implements BoardEngine {
 
   get ui(): App['ui'] {
     return this.app.ui;
+  }
+
+  async show(key: string): Promise<void> {
+    const { ui, session, excursions } = this.app;
+    // A replay hides the later requests, whose context the next write needs.
+    if (key && excursions.isEndedBy('command')) await excursions.end();
+    if (key) ui.select({ tab: 'key', key });
+    else ui.unselect();
+    await session.pull();
   }
 
   watch(keys: readonly string[]): void {
@@ -91,12 +143,25 @@ export class SimulatedBoard implements BoardEngine {
     return (snap?.answers as Record<string, KeyView> | undefined)?.[questionName(key)];
   }
 
+  get hasUnwatchedKeys(): boolean {
+    return Object.values(this.run.snap?.state.nodes ?? {}).some(({ keys = {} }) =>
+      Object.keys(keys).some((key) => !this.#watched.includes(key)),
+    );
+  }
+
+  async replicasOf(key: string): Promise<string[]> {
+    const view = await this.app.session.ask('read', { question: ['key', key] });
+    return this.run.snap ? replicasIn(this.run.snap.ring, view as KeyView) : [];
+  }
+
+  get requests(): readonly OpView[] {
+    return this.run.snap?.ops.filter(({ id }) => !isOfWorkload(id)) ?? [];
+  }
+
   get receipts(): readonly Receipt[] {
     const { snap } = this.run;
-    if (snap && snap !== this.#receipts.snap) {
-      const recent = snap.ops.filter(({ id }) => !isOfWorkload(id));
-      this.#receipts = { snap, all: [...recent, ...this.#olderReceipts(snap)] };
-    }
+    if (snap && snap !== this.#receipts.snap)
+      this.#receipts = { snap, all: [...this.requests, ...this.#olderReceipts(snap)] };
     return this.#receipts.all;
   }
 
@@ -115,7 +180,7 @@ export class SimulatedBoard implements BoardEngine {
     );
   }
 
-  get exchanges(): BoardExchange[] {
+  get exchanges(): RingExchange[] {
     const { marks, frame } = this.run;
     return marks
       .slice(marks.findLastIndex(({ at_ms }) => frame.now - at_ms >= EXCHANGE_MS) + 1)
@@ -171,7 +236,12 @@ export class SimulatedBoard implements BoardEngine {
     return this.#formerReplicas.get(JSON.stringify([this.run.epoch, from_ms, keys]), read);
   }
 
-  async positionOf(text: string): Promise<number> {
+  get positionOf(): RingPort['positionOf'] {
+    const { snap, labels } = this.run;
+    return snap && hasNumbers(snap.ring, labels) ? (text) => this.#positionOf(text) : undefined;
+  }
+
+  async #positionOf(text: string): Promise<number> {
     const position = await typedPosition(this.app, text);
     const { low = position, high = position } = this.run.snap?.ring.hash_space ?? {};
     if (position < low || position > high)
@@ -179,17 +249,31 @@ export class SimulatedBoard implements BoardEngine {
     return position;
   }
 
-  async send({ kind, quorum, ...request }: BoardRequest): Promise<string> {
+  async send({ kind, quorum, isDirect, ...request }: RingRequest): Promise<string> {
     const { app } = this;
     const command = { [kind]: { ...request, [kind === 'get' ? 'r' : 'w']: quorum } };
+    if (isDirect) return this.#finished(await app.actions.command(command));
     const id = await this.#command([command]);
     // Outside a guide, Learn would leave the request waiting for Play.
     if (id && !isWhiteboard(app) && isLearn(app) && !app.guide.isOpen) app.playback.play();
     return id;
   }
 
+  /** A paused run advances just far enough for the response. */
+  async #finished(id: string): Promise<string> {
+    const { run, playback } = this.app;
+    const isPending = () => this.requests.some((op) => op.id === id && op.outcome === 'pending');
+    while (isPending() && run.frame.now < run.frame.until) {
+      if (playback.player.playing) await new Promise((resolve) => setTimeout(resolve, STEP_MS));
+      else await playback.seek(run.frame.now + STEP_MS);
+    }
+    return id;
+  }
+
   async act(commands: readonly Command[]): Promise<void> {
-    await this.#command(commands);
+    const obstacle = obstacleTo(this, commands);
+    if (obstacle) this.ui.say(obstacle);
+    else await this.#command(commands).catch(this.ui.say);
   }
 
   async #command([first, ...further]: readonly Command[]): Promise<string> {
@@ -199,5 +283,26 @@ export class SimulatedBoard implements BoardEngine {
     if (!isWhiteboard(this.app)) return actions.act(first, further);
     await this.clock.beforeAction();
     return actions.command(first, further, 'visitor');
+  }
+
+  situation(): ShopSituation | null {
+    return situationOf(this.run);
+  }
+
+  repairs(): Offer[] {
+    const situation = this.situation();
+    return situation ? offersFor(this.app, situation) : [];
+  }
+
+  undos(): Offer[] {
+    const situation = this.situation();
+    return situation ? undosFor(this.app, situation) : [];
+  }
+
+  resumeTraffic(): void {
+    const { actions } = this.run;
+    const { shop } = actions.findLast((action) => action.shop?.requests_per_second) ?? {};
+    if (shop && shop !== shoppersOf(actions))
+      void this.act([{ traffic: { requests_per_second: shop.requests_per_second } }]);
   }
 }

@@ -4,7 +4,7 @@ import type { ConfigForm, NodeForm } from '../../../shared/generated/scenario';
 import { type Command, ROUNDING_MS } from '../../engine/actions';
 import type { RunSettings, WorldState } from '../../engine/types';
 import type { ScenarioJson } from '../../state/content/scenarios';
-import type { Shape } from '../../state/whiteboard';
+import type { Shape } from '../../state/ring-port';
 import { NEW_WHITEBOARD } from '../../state/whiteboard-runs';
 import { freeName } from '../../ui/names';
 

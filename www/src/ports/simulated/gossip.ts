@@ -5,6 +5,7 @@ import { hasLeft } from '../../engine/members';
 import type { Question } from '../../engine/protocol';
 import type { GossipTrace } from '../../engine/types';
 import type { App } from '../../state/app';
+import type { GossipRecorder } from '../../state/shop/gossip';
 import {
   areSameFaults,
   type Batch,
@@ -15,14 +16,13 @@ import {
   type Topic,
 } from '../../state/shop/gossip';
 import { givenTurns, tintsOf, turnsOf } from '../../ui/ring/turns';
-import type { GossipRing } from '../../ui/shop/gossip-ring';
 
 /** A replay begins this much earlier than needed, to see the calls that are still under way. */
 const LEAD_MS = 2_000;
 /** A command takes effect just after the present, and moves the run there. */
 const COMMAND_MS = 0.01;
 
-export class SimulatedGossip implements GossipRing {
+export class SimulatedGossip implements GossipRecorder {
   #recording: Recording | undefined;
 
   constructor(private readonly app: Pick<App, 'run' | 'session' | 'playback'>) {}

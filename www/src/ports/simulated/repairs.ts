@@ -5,10 +5,9 @@ import { hasLeft } from '../../engine/members';
 import type { App } from '../../state/app';
 import { type Control, FAULTS, faultOf, HEAL } from '../../state/faults';
 import { type Remedy, remediesFor } from '../../state/remedies';
-import type { Situation } from '../../state/shop/situation';
+import type { Offer, Situation } from '../../state/shop/situation';
 import { replay } from '../../state/shop-runs';
-import { groupOf } from '../node-groups';
-import type { Offer } from './health-panel';
+import { groupOf } from '../../ui/node-groups';
 
 type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'playback' | 'guide'>;
 

@@ -9,8 +9,8 @@ import type { BeatView, LogEvent } from '../../engine/types';
 import type { App } from '../../state/app';
 import { isWhiteboard } from '../../state/layout';
 import { isOfWorkload } from '../../state/request-names';
+import type { Pace, RingClock } from '../../state/ring-port';
 import { REAL_TIME } from '../../state/shop/scenario';
-import type { BoardClock, Pace } from '../../state/whiteboard';
 import { SMALL_RING } from '../../ui/tint';
 import { type Consequences, consequencesIn, type Flight } from './consequences';
 import { Lookup } from './lookup';
@@ -34,7 +34,7 @@ const lengthOf = ([sent_ms, end_ms]: Flight): number => end_ms - sent_ms;
 const rateFor = (flights: readonly Flight[]): number =>
   Math.min(REAL_TIME, Math.max(RATE_MIN, Math.min(...flights.map(lengthOf))));
 
-export class SimulatedClock implements BoardClock {
+export class SimulatedClock implements RingClock {
   #pace: Pace = { is: 'steady' };
   /** A speed that is chosen on the timeline applies until the next action. */
   #isManual = false;

@@ -23,7 +23,7 @@ export class Confirmations {
   constructor(
     private readonly ring: LiveRing,
     private readonly commands: Commands,
-    private readonly onAsked: (isRisky: boolean) => void,
+    private readonly onAsked?: (isRisky: boolean) => void,
   ) {}
 
   get question(): Question | undefined {
@@ -56,7 +56,7 @@ export class Confirmations {
   #ask(question: () => Question, isRisky: boolean): void {
     this.#question = question;
     this.ring.ui.changed();
-    this.onAsked(isRisky);
+    this.onAsked?.(isRisky);
   }
 
   #removal(name: string, refusal: string): Question {

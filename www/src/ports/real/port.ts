@@ -1,0 +1,476 @@
+/** The port of a ring of real nodes. All that it tells is from their reports. */
+
+import { keyHash } from '../../../pkg/dynamo_peer.js';
+import type { Command } from '../../engine/actions';
+import { replicasIn } from '../../engine/members';
+import type { ShownKey } from '../../engine/protocol';
+import type { OpView, Ring } from '../../engine/types';
+import { Commands, FAULT_TIME } from '../../live/acting/commands';
+import type { HoldPlan, SendRequest } from '../../live/acting/held-request';
+import { canHold } from '../../live/acting/ring-hold';
+import { isYetToBeShown } from '../../live/board-requests';
+import { BoardRun } from '../../live/board-run';
+import { isCartKey } from '../../live/observing/carts';
+import { ARROW_MS } from '../../live/observing/exchanges';
+import { HOSTS, type Member, partitionOf } from '../../live/observing/members';
+import { recordsOf } from '../../live/observing/stored';
+import { channelsOf } from '../../live/observing/transports';
+import type { LiveRing } from '../../live/ring';
+import { ALL_FAULTS, FAULTS, type NodeCondition } from '../../state/faults';
+import { listOf } from '../../state/name-lists';
+import { obstacleTo } from '../../state/obstacles';
+import { remediesFor } from '../../state/remedies';
+import type {
+  KnownHeartbeat,
+  NodeHost,
+  Receipt,
+  RingExchange,
+  RingPort,
+  RingRequest,
+} from '../../state/ring-port';
+import type { RunView } from '../../state/run-store';
+import type { Offer, ShopSituation } from '../../state/shop/situation';
+import { zonesOf } from '../../state/shop/zones';
+import { keysAddress } from '../../ui/key-form/key-curl';
+import { tintsOf } from '../../ui/ring/turns';
+import { HoldControls } from './clock';
+import { Confirmations } from './confirmations';
+import { LiveGossip } from './gossip';
+import { type Desktop, PowerCuts } from './power-cuts';
+
+/** The table has no room for more. */
+const OTHER_KEYS_MAX = 8;
+/** So many nodes are asked for the keys that they store. */
+const LISTED_NODES_MAX = 12;
+
+/** What the port needs of its page. */
+export interface PageHooks {
+  desktop: Desktop;
+  /** Whether the caption tells of a request or a handoff in progress. By default, of a recording. */
+  isAtWork?(): boolean;
+  /** A confirmation has appeared. */
+  onAsked?(isRisky: boolean): void;
+  onAct?(commands: readonly Command[]): void;
+  /** Opens the dialog that replaces the browser's own ring. */
+  startOver?(): void;
+}
+
+/** Returns the first N owners from a key's range on, which get its data in a ring without zones. */
+function targetsOf({ owners, nodes, n }: Ring, { partition }: ShownKey): string[] {
+  const clockwise = [...owners.slice(partition), ...owners.slice(0, partition)];
+  return [...new Set(clockwise.flatMap((owner) => nodes[owner ?? -1]?.name ?? []))].slice(0, n);
+}
+
+const areSame = (one: readonly string[] = [], other: readonly string[] = []): boolean =>
+  one.length === other.length && one.every((name) => other.includes(name));
+
+export class RealPort implements RingPort {
+  readonly faults = ALL_FAULTS.filter(({ isLive }) => isLive);
+  readonly can = { returnUnaided: true };
+  readonly clock: HoldControls;
+  readonly gossip: LiveGossip;
+  readonly commands: Commands;
+  readonly confirmations: Confirmations;
+  readonly powerCuts: PowerCuts;
+  readonly startOver?: () => Promise<void>;
+  otherKeys: string[] = [];
+  /** Whether the nodes had keys of a visitor when the page was loaded. */
+  hasEarlierKeys = false;
+  readonly #run: BoardRun;
+  #isOutdated = true;
+  #hasListed = false;
+  #watched: readonly string[] = [];
+  #openName = '';
+  /** The members and the watched keys' replicas: now, and before the latest join or removal. */
+  #placements: { members: string; now: Map<string, string[]>; former?: Map<string, string[]> } = {
+    members: '',
+    now: new Map(),
+  };
+  #expiry: ReturnType<typeof setTimeout> | undefined;
+
+  constructor(
+    readonly ring: LiveRing,
+    private readonly hooks: PageHooks,
+  ) {
+    const { desktop, isAtWork = () => ring.stage.isReplaying, onAsked, startOver } = hooks;
+    this.#run = new BoardRun(ring);
+    this.commands = new Commands(ring);
+    this.clock = new HoldControls(ring, isAtWork);
+    this.gossip = new LiveGossip(ring);
+    this.confirmations = new Confirmations(ring, this.commands, onAsked);
+    this.powerCuts = new PowerCuts(ring, this.commands, desktop);
+    this.startOver = startOver && (async () => startOver());
+    ring.ui.on('change', () => {
+      this.#isOutdated = true;
+    });
+    ring.ui.on('select', () => this.#onSelect());
+    ring.on('reported', () => this.#onReported());
+  }
+
+  stop(): void {
+    clearTimeout(this.#expiry);
+    this.clock.stop();
+  }
+
+  /** The shop and a class have screens of their own. */
+  get isShown(): boolean {
+    const { visit, isShop } = this.ring;
+    return !isShop && (visit.kind === 'own' || !visit.isClass);
+  }
+
+  get ui(): LiveRing['ui'] {
+    return this.ring.ui;
+  }
+
+  get run(): RunView {
+    return this.isShown && !this.ring.follower.story ? this.#board : this.ring.run;
+  }
+
+  get #board(): BoardRun {
+    if (this.#isOutdated) {
+      this.#isOutdated = false;
+      this.#run.rebuild([...new Set([this.ui.selection.key, ...this.#watched])].filter(Boolean));
+    }
+    return this.#run;
+  }
+
+  /** A put with the context of an addition to a class's cart would replace everybody's items. */
+  get requests(): readonly OpView[] {
+    const shown = this.isShown ? this.#board.requests : [];
+    return this.ring.client.requests
+      .filter(({ item }) => !item)
+      .map((op) => (!op.isDirect && shown.find(({ id }) => id === op.id)) || op);
+  }
+
+  get receipts(): readonly Receipt[] {
+    return [...this.requests, ...this.ring.client.olderContexts.filter(({ item }) => !item)];
+  }
+
+  get keysAddress(): string | undefined {
+    return keysAddress(this.ring.link?.via ?? '');
+  }
+
+  show(key: string): Promise<void> {
+    return this.ring.show(key);
+  }
+
+  /** The engine has loaded by the time that there are reports. */
+  hashOf(key: string): string | undefined {
+    return this.ring.reports ? keyHash(key) : undefined;
+  }
+
+  async replicasOf(key: string): Promise<string[]> {
+    const { replicas } = await this.ring.placementOf(key);
+    return this.ring.members.flatMap(({ id, name }) => (replicas.includes(id) ? name : []));
+  }
+
+  watch(keys: readonly string[]): void {
+    const { reports } = this.ring;
+    const isKnown = keys.every((key) => this.#watched.includes(key));
+    this.#watched = keys;
+    if (reports) reports.furtherKeys = keys;
+    if (isKnown) return;
+    this.#isOutdated = true;
+    this.#refresh();
+  }
+
+  viewOf(key: string): ShownKey | undefined {
+    if (this.isShown) return this.#board.views.get(key);
+    const { run, client, replay } = this.ring;
+    const [latest] = client.requests;
+    // Until the picture has shown a request, its cards are those from before.
+    const isBehind =
+      (latest && isYetToBeShown(this.ring, latest)) ||
+      replay.isBusyWith(run.snap?.ops[0]?.id ?? '');
+    return run.snap?.key?.key === key && !isBehind ? run.snap.key : undefined;
+  }
+
+  get exchanges(): RingExchange[] {
+    const { exchanges, reports } = this.ring;
+    const nameOf = (id: number): string => reports?.names.get(id) ?? '';
+    // The stylesheet fades an arrow, so the page need not draw it again.
+    return exchanges.recent.map(({ id, from, to }) => ({
+      id,
+      from: nameOf(from),
+      to: nameOf(to),
+      age_ms: 0,
+    }));
+  }
+
+  get heartbeats(): ReadonlyMap<string, KnownHeartbeat> | undefined {
+    const rows = this.#openMember?.observed?.report?.gossip?.heartbeats;
+    const known = rows?.flatMap(({ node, heartbeat, age_ms }) => {
+      const name = this.ring.reports?.names.get(node);
+      return name && heartbeat.incarnation ? [[name, { ...heartbeat, age_ms }] as const] : [];
+    });
+    return known && new Map(known);
+  }
+
+  /** A node reports a key's old replicas until the transfer is over, so the answer waits for that. */
+  get formerReplicas(): ReadonlyMap<string, readonly string[]> | undefined {
+    const { snap, views } = this.#board;
+    const { former } = this.#placements;
+    if (!snap || !former) return undefined;
+    const all = [...views.values()];
+    const isMoved = (view: ShownKey) => !areSame(replicasIn(snap.ring, view), former.get(view.key));
+    const isPlaced = (view: ShownKey) =>
+      areSame(replicasIn(snap.ring, view), targetsOf(snap.ring, view));
+    const hasZones = this.ring.members.some(({ zone }) => zone);
+    return (hasZones ? all.some(isMoved) : all.every(isPlaced)) ? former : undefined;
+  }
+
+  get hasUnwatchedKeys(): boolean {
+    return this.ring.members.some(({ observed }) => {
+      const { node } = observed?.report ?? {};
+      const copies = node?.named.flatMap((named) => named.copies) ?? [];
+      return recordsOf(node) > copies.filter(({ hint_for }) => hint_for === null).length;
+    });
+  }
+
+  get host(): NodeHost | undefined {
+    const member = this.#openMember;
+    if (!member) return undefined;
+    const { report, page } = member.observed ?? {};
+    const place = member.host ? HOSTS[member.host].one : undefined;
+    if (!report?.node) return { place, unlisted: report?.killed?.isDiskLost ? 0 : undefined };
+    const { keys = [], hints = [] } = this.run.snap?.node ?? {};
+    const rest = recordsOf(report.node) + report.node.hints - keys.length - hints.length;
+    const unlisted = page && (page.cursor === null ? 0 : Math.max(0, rest));
+    return { place, unlisted, journalBytes: report.journalBytes, sent: report.sent };
+  }
+
+  get channels(): readonly number[] | undefined {
+    return channelsOf(this.ring.members);
+  }
+
+  // ── actions ─────────────────────────────────────────────────────────────────────────────────
+
+  /** Resolves once the request has begun. `plan` applies if the ring can be held for it. */
+  async send(given: RingRequest, plan?: HoldPlan): Promise<string> {
+    const { key = '', client = '', isDirect } = given;
+    const { ring, commands } = this;
+    // As in the simulator, a watched key stays readable while only fallback nodes can be reached.
+    const request = { ...given, key, client, trustsFallbacks: !isDirect };
+    if (isDirect) {
+      const { op, done } = commands.request(request);
+      await done;
+      return op.id;
+    }
+    await ring.show(key);
+    const op = await new Promise<OpView>((resolve, reject) => {
+      const send: SendRequest = (clock) => {
+        const sent = commands.request(request, clock);
+        resolve(sent.op);
+        return sent;
+      };
+      if (canHold(ring)) ring.hold(key, send, plan).catch(reject);
+      else resolve(commands.request(request).op);
+    });
+    if (request.via && op.via !== request.via)
+      ring.ui.say(`This page has no link to ${request.via}, so ${op.via} took the request.`);
+    ring.update();
+    return op.id;
+  }
+
+  get room(): number {
+    return this.commands.room;
+  }
+
+  /** A partition that lists every member puts later nodes on its second side. */
+  get sideOfNewNode(): string[] | undefined {
+    const { members } = this.ring;
+    const partition = partitionOf(members);
+    if (!partition?.isTotal) return undefined;
+    return members.flatMap(({ id, name }) => (partition.sides[1].includes(id) ? name : []));
+  }
+
+  /** A recording shows the past, but a fault happens in the present. */
+  conditionOf(node: string): Partial<NodeCondition> {
+    const { commands } = this;
+    const member = this.ring.member(node);
+    if (!member) return { state: 'unknown' };
+    const isIsolated = commands.isOneSide([node]);
+    return {
+      state: member.state === 'killed' || commands.canAdopt(member) ? 'crashed' : member.state,
+      isIsolated,
+      isOneSide: isIsolated,
+      isMoving: Boolean(member.absence),
+      downFor: commands.hasTimeLimit([member]) ? FAULT_TIME : undefined,
+    };
+  }
+
+  confirmRemoval(node: string): void {
+    this.confirmations.remove(node);
+  }
+
+  expectKill(node: string): void {
+    if (this.ring.member(node)?.state === 'up') this.gossip.expectKill(node);
+  }
+
+  async act(commands: readonly Command[]): Promise<void> {
+    const { ui, recovery } = this.ring;
+    const obstacle = obstacleTo(this, commands);
+    ui.say(obstacle);
+    if (obstacle) return;
+    this.hooks.onAct?.(commands);
+    recovery.isScripted = false;
+    ui.guard(recovery.leave());
+    await this.#issue(commands).catch(ui.say);
+  }
+
+  async #issue(all: readonly Command[]): Promise<void> {
+    const { ring, commands, sideOfNewNode: side } = this;
+    const { cut, join, leave, heal } = all[0] ?? {};
+    if (cut) return this.confirmations.partition(cut.from, cut.to);
+    // The shop's sentence stays with the partition.
+    if (join && side && ring.isShop) ring.ui.say(`New nodes join on the side of ${listOf(side)}.`);
+    if (join) return commands.addNodes(all.map((one) => one.join?.zone ?? undefined));
+    if (leave) {
+      // The ring decides on one removal at a time.
+      for (const one of all) await commands.run(one);
+      return;
+    }
+    // On a real ring, `heal` ends only the partition.
+    const restarts = heal ? this.#restartable : all.flatMap(({ restart }) => restart?.node ?? []);
+    const others = all.filter(({ restart }) => !restart).map((one) => commands.run(one));
+    await Promise.all([...others, commands.restartAll(restarts)]);
+  }
+
+  /** The members that are down, and that this page can bring back. */
+  get #restartable(): string[] {
+    const { commands } = this;
+    return this.ring.members.flatMap((one) => {
+      const isKilled = one.state === 'killed' && one.observed?.report?.acceptsFaults;
+      return (isKilled || commands.canAdopt(one)) && !commands.removing.has(one.name)
+        ? one.name
+        : [];
+    });
+  }
+
+  // ── the shop ────────────────────────────────────────────────────────────────────────────────
+
+  situation(): ShopSituation | null {
+    const { situation, run, members, shoppers, follower, zones } = this.ring;
+    if (!situation || !run.snap?.health || follower.story) return null;
+    const { ring, state } = run.snap;
+    return {
+      ...situation,
+      ring,
+      actions: [shoppers.action, ...situation.actions],
+      zones: zonesOf(ring, zones.names),
+      tints: tintsOf(run.snap),
+      crashed: members.flatMap(({ name, state }) => (state === 'up' ? [] : name)),
+      settings: run.settings,
+      room: this.room,
+      refusingFaults: Object.keys(state.nodes).filter((name) => state.nodes[name]?.refusesFaults),
+      powerCuts: {
+        window: this.powerCuts.window(situation),
+        server: this.powerCuts.server(situation),
+      },
+    };
+  }
+
+  repairs(): Offer[] {
+    const isShort = this.situation()?.report.health.outstanding.missing_members;
+    const add = { label: 'Add a node', act: () => this.act([{ join: { name: '' } }]) };
+    return [...this.undos(), ...(isShort && !this.commands.isAdding ? [add] : [])];
+  }
+
+  undos(): Offer[] {
+    const situation = this.situation();
+    const down = new Map(this.#restartable.map((node) => [node, FAULTS.kill.undo]));
+    const remedies = situation ? remediesFor(situation, down) : [];
+    return remedies.map(({ label, commands }) => ({ label, act: () => this.act(commands) }));
+  }
+
+  resumeTraffic(): void {
+    this.ring.shoppers.start(this.ring.reports?.isMetered ?? false);
+  }
+
+  // ── following the ring ──────────────────────────────────────────────────────────────────────
+
+  get #openMember(): Member | undefined {
+    return this.ring.member(this.#openName);
+  }
+
+  /** A quiet ring causes no update by itself. */
+  #refresh(): void {
+    void this.ring.reports?.refresh().then(() => this.ring.update());
+  }
+
+  #onSelect(): void {
+    const { ring } = this;
+    const { key, node } = ring.ui.selection;
+    this.#isOutdated = true;
+    if (!this.isShown || !ring.reports) return;
+    if (key && key !== ring.reports.key) {
+      ring.replay.choose(key);
+      ring.ui.guard(ring.show(key));
+    }
+    const name = ring.run.nodeName(node);
+    if (name === this.#openName) return;
+    this.#openName = name;
+    ring.reports.listedNode = this.#openMember?.id;
+    if (name) this.#refresh();
+  }
+
+  #onReported(): void {
+    const { ring } = this;
+    const { ui, reports } = ring;
+    this.#isOutdated = true;
+    ring.drawsGossip = this.isShown;
+    if (!this.isShown) {
+      this.#watched = [];
+      this.#openName = '';
+      ui.picked = null;
+      if (reports) Object.assign(reports, { furtherKeys: [], listedNode: undefined });
+    }
+    // A join or a removal changes the nodes' indices.
+    ui.selection = { ...ui.selection, node: ring.run.nodeIndex(this.#openName) };
+    if (!this.isShown) return;
+    if (ring.isSettled && !this.#hasListed) void this.#listKeys();
+    this.#notePlacements();
+    this.#addKeys(this.run.snap?.ops.slice(0, 1).map(({ key }) => key) ?? []);
+    clearTimeout(this.#expiry);
+    // Arrows and unreported requests expire even if no node reports again.
+    const isWaiting = this.requests.some(({ outcome }) => outcome === 'pending');
+    if (isWaiting || ring.exchanges.recent.length > 0)
+      this.#expiry = setTimeout(() => ring.update(), ARROW_MS + 1);
+  }
+
+  #notePlacements(): void {
+    const { snap, views } = this.#board;
+    if (!snap) return;
+    const members = snap.ring.nodes.map(({ name }) => name).join();
+    const now = new Map([...views].map(([key, view]) => [key, replicasIn(snap.ring, view)]));
+    const before = this.#placements;
+    this.#placements = {
+      members,
+      now,
+      former: members === before.members ? before.former : before.now,
+    };
+  }
+
+  /** `keys` are newest first. The shoppers' carts would crowd out a visitor's keys. */
+  #addKeys(keys: readonly string[]): string[] {
+    const known = new Set([...this.otherKeys, ...this.receipts.map(({ key }) => key)]);
+    const fresh = [...new Set(keys)].filter((key) => key && !known.has(key) && !isCartKey(key));
+    this.otherKeys = [...fresh, ...this.otherKeys].slice(0, OTHER_KEYS_MAX);
+    return fresh;
+  }
+
+  /** Finds the keys of earlier visits, so that the table has them after a reload. */
+  async #listKeys(): Promise<void> {
+    const { members, reports } = this.ring;
+    this.#hasListed = true;
+    const running = members.filter(({ state }) => state === 'up').slice(0, LISTED_NODES_MAX);
+    const pages = await Promise.allSettled(
+      running.map(({ id }) => reports?.call(id, 'report', { page: '' })),
+    );
+    const keys = pages
+      .flatMap((one) => (one.status === 'fulfilled' && one.value?.page?.keys) || [])
+      .flatMap(({ key }) => (typeof key === 'string' ? key : []));
+    this.hasEarlierKeys = this.#addKeys(keys.sort().reverse()).length > 0;
+    this.ring.update();
+  }
+}

@@ -1,0 +1,184 @@
+/**
+ * All that a screen needs of a ring: its cards, its table, its node menus, the shop and the picture
+ * of gossip use nothing else. `ports/simulated` and `ports/real` implement it. A member is absent if
+ * an engine cannot do it. Nodes are given by their names.
+ */
+
+import type { SentCounts } from '../../shared/links/traffic';
+import type { Command } from '../engine/actions';
+import type { ShownKey } from '../engine/protocol';
+import type { Heartbeat, OpKind, OpView } from '../engine/types';
+import type { Exchange } from './detection';
+import type { Fault, NodeCondition } from './faults';
+import type { RunView } from './run-store';
+import type { GossipRecorder } from './shop/gossip';
+import type { Offer, ShopSituation } from './shop/situation';
+import type { UiState } from './ui-state';
+
+export interface RingRequest {
+  client?: string;
+  kind: OpKind;
+  key?: string;
+  /** A result of `positionOf`, in place of the key. */
+  key_at?: number;
+  via?: string;
+  /** R for a get, and otherwise W. By default, the ring's. */
+  quorum?: number;
+  value?: string;
+  metadata?: Record<string, string>;
+  /** The id of the earlier request whose versions a write supersedes. */
+  context?: string;
+  /** Set if nobody watches its messages, so that it is neither slowed nor paused. */
+  isDirect?: boolean;
+}
+
+/** What a client remembers of a request, however old that is. */
+export type Receipt = Pick<OpView, 'id' | 'client' | 'kind' | 'key' | 'outcome' | 'versions'>;
+
+export type RingExchange = Exchange & { id: number };
+
+/** The newest heartbeat that one node has of another. */
+export interface KnownHeartbeat extends Heartbeat {
+  age_ms: number;
+}
+
+export type Pace =
+  | { is: 'paused' | 'steady' | 'slowed' }
+  /** The wait for suspicions. */
+  | { is: 'sped-up'; factor: number };
+
+/** Paces the requests that the visitor watches. */
+export interface RingClock {
+  readonly pace: Pace;
+  /** Replaces the usual words for the pace. */
+  readonly note?: string;
+  /** The run's milliseconds that pass in one second on the screen. */
+  readonly rate: number;
+  /** Whether `nextHop` has anything to show. */
+  readonly hasHop: boolean;
+  pause(): Promise<void>;
+  play(): void;
+  /** Lets the messages in flight arrive, and leaves the clock paused. Absent if they cannot be held. */
+  readonly nextHop?: () => Promise<void>;
+  /** Goes to the end of a wait that is sped up, or of a held request. */
+  skip?(): Promise<void>;
+}
+
+export type Shape = { n: number } | { nodes: number };
+
+/** Needs a run that can be replayed. */
+export interface RingHistory {
+  readonly canUndo: boolean;
+  /** The largest N that `reshape` accepts. */
+  readonly nMax: number;
+  /** Deletes the last action or change of shape, and returns it. */
+  undo(): Promise<Command | Shape | undefined>;
+  /** Replays the actions on another ring. Returns those that it had to leave out. */
+  reshape(shape: Shape): Promise<Command[]>;
+}
+
+/** What a node's host reports. A field is absent while the page does not know it. */
+export interface NodeHost {
+  /** For example "a worker in this tab". */
+  place?: string;
+  journalBytes?: number;
+  /** Its messages to other nodes while a page has watched it. */
+  sent?: SentCounts;
+  /** How many of its keys and hints the snapshot does not list. */
+  unlisted?: number;
+}
+
+/** What only some shops can do. */
+export interface Abilities {
+  setTraffic?: boolean;
+  /** Whether a node can come back without the page's help. */
+  returnUnaided?: boolean;
+  /** Virtual time, which can stand still and has an end. */
+  clock?: {
+    isPlaying(): boolean;
+    hasEnded(): boolean;
+    play(): void;
+    pass(ms: number): Promise<void>;
+  };
+  /** Returns the offer to replay the run with the other placement of tokens, if there is one. */
+  switchPlacement?(): Offer | undefined;
+}
+
+export interface RingPort {
+  /** The store from which the ring is drawn. Its snapshot has the selected key and node. */
+  readonly run: RunView;
+  readonly ui: UiState;
+  readonly clock: RingClock;
+  readonly history?: RingHistory;
+  /** Absent if the run is not the visitor's own. */
+  readonly startOver?: () => Promise<void>;
+
+  // ── faults and membership ───────────────────────────────────────────────────────────────────
+
+  /** The faults that a node's menu offers. */
+  readonly faults: readonly Fault[];
+  /** How many more nodes the page can start. Absent if there is no limit. */
+  readonly room?: number;
+  /** The side of the partition that a new node takes. Absent if it would connect the sides. */
+  readonly sideOfNewNode?: readonly string[];
+  /** Returns what the snapshot does not show of a node's condition. */
+  conditionOf?(node: string): Partial<NodeCondition>;
+  /** Asks before it removes a node, and again if the ring refuses. */
+  confirmRemoval?(node: string): void;
+  /** Call it while a kill is on offer, so that the node's last heartbeats are recorded. */
+  expectKill?(node: string): void;
+  /** Issues commands together, unless `obstacleTo` has an objection. It shows any error itself. */
+  act(commands: readonly Command[]): Promise<void>;
+
+  // ── keys ────────────────────────────────────────────────────────────────────────────────────
+
+  /** The page's own requests, newest first. */
+  readonly requests: readonly OpView[];
+  /** Like `requests`, but with those that are too old for that list. */
+  readonly receipts: readonly Receipt[];
+  /** Stored keys that are not from those requests, newest first. */
+  readonly otherKeys?: readonly string[];
+  /** Whether the nodes store keys that are not watched. */
+  readonly hasUnwatchedKeys: boolean;
+  /** The replicas of the watched keys before the latest join or removal. Absent until they are known. */
+  readonly formerReplicas: ReadonlyMap<string, readonly string[]> | undefined;
+  /** The address of the ring's keys in the HTTP API. */
+  readonly keysAddress?: string;
+  /** Turns a number that the visitor has typed into a position, on a ring that has numbers. */
+  readonly positionOf?: (text: string) => Promise<number>;
+  /** Selects a key, or none, and resolves once the snapshot has it. */
+  show(key: string): Promise<void>;
+  /** Names the keys that `viewOf` is to know besides the selected one. */
+  watch(keys: readonly string[]): void;
+  /** Returns a key's copies, once they are known as of the latest request. */
+  viewOf(key: string): ShownKey | undefined;
+  /** Returns the MD5 hash of a key that need not be watched, in hex. */
+  hashOf?(key: string): string | undefined;
+  replicasOf(key: string): Promise<string[]>;
+  /** Resolves to the request's id once `requests` has it or, if it is direct, its outcome. */
+  send(request: RingRequest): Promise<string>;
+
+  // ── nodes ───────────────────────────────────────────────────────────────────────────────────
+
+  /** The exchanges of about the last round of gossip. */
+  readonly exchanges: readonly RingExchange[];
+  readonly gossip: GossipRecorder;
+  /** The selected node's table of heartbeats, by node. Absent until it is known. */
+  readonly heartbeats: ReadonlyMap<string, KnownHeartbeat> | undefined;
+  /** That of the selected node. */
+  readonly host?: NodeHost;
+  /** On a ring with both transports, a number for each node. A BroadcastChannel connects equal ones. */
+  readonly channels?: readonly number[];
+
+  // ── the shop ────────────────────────────────────────────────────────────────────────────────
+
+  readonly can: Abilities;
+  /** Returns null until the ring's health is known. */
+  situation(): ShopSituation | null;
+  /** Returns what would end the present fault, the most obvious remedy first. */
+  repairs(): Offer[];
+  /** Returns offers that between them end every fault that the page can end. */
+  undos(): Offer[];
+  /** Brings back the shoppers that were stopped. */
+  resumeTraffic(): void;
+}
