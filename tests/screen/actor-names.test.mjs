@@ -1,11 +1,10 @@
 // A version has one vector clock wherever the page shows it, through restarts, lost disks and reloads.
 
 import { beforeAll, expect, test } from 'vitest';
-import { BoardRun } from '../../www/src/live/board-run';
 import { stateOf } from '../../www/src/live/script';
 import { loadModule } from '../stack/world.mjs';
-import { cutPower } from './shop.mjs';
-import { CART, settingsOf, Visit, withVisit } from './visit.mjs';
+import { reload } from './shop.mjs';
+import { CART, settingsOf, withVisit } from './visit.mjs';
 
 beforeAll(loadModule);
 
@@ -18,20 +17,17 @@ function versionsIn(value) {
 /** Reads the cart, and expects these clocks, by value, in every source of the page's versions. */
 async function expectClocks(one, via, expected) {
   const { ring, commands, world } = one;
-  const board = new BoardRun(ring);
-  ring.ui.selection.node = ring.run.nodeIndex(via);
-  ring.reports.listedNode = ring.member(via).id;
+  await one.run('open', () => ring.ui.select({ node: ring.run.nodeIndex(via) }));
   await one.run('show', () => ring.show(CART));
   const get = { kind: 'get', key: CART, via, quorum: 3 };
   await one.run('get', () => commands.request(get).done);
   await world.scheduler.until(() => !ring.replay.isRunning, 60_000, 500);
   await world.scheduler.pass(3_000);
-  board.rebuild([]);
   const sources = {
     response: ring.client.requests[0].versions,
     picture: ring.run.snap.key,
     trace: ring.observer.traceKey(CART).versions,
-    'listed keys': board.snap.node.keys,
+    'listed keys': ring.run.snap.node.keys,
     'named keys': ring.member(via).observed.named,
     script: (await world.scheduler.settle(one.thread.run(() => stateOf(ring)))).value.nodes,
   };
@@ -41,17 +37,6 @@ async function expectClocks(one, via, expected) {
     const shown = ofCart.map(({ value, clock }) => [value, clock]);
     expect(texts(shown), name).toEqual(texts(Object.entries(expected)));
   }
-}
-
-async function reload(one) {
-  const { thread, world } = one;
-  if (world.hosts === 'worker') cutPower(world, () => thread.end());
-  else thread.end();
-  const next = new Visit(world);
-  // The ring has been founded, and a server's nodes are still running.
-  world.found = () => {};
-  await next.open(false);
-  return next;
 }
 
 test.each(['worker', 'durable-object'])('each start of a %s keeps its name', (hosts) =>

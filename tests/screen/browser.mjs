@@ -38,9 +38,15 @@ export function browserGlobals({ config: settings, scheduler, hosts }, isShop, h
     }
   };
   const storage = { getItem: (key) => items.get(key) ?? null, setItem, removeItem: setItem };
+  // A thread with a `session` is another tab.
+  const inTab = (method) => (key, value) =>
+    method(`${scheduler.current?.session ?? ''}${key}`, value);
+  const session = Object.fromEntries(
+    Object.entries(storage).map(([name, it]) => [name, inTab(it)]),
+  );
   return [
     [globalThis, 'localStorage', storage],
-    [globalThis, 'sessionStorage', storage],
+    [globalThis, 'sessionStorage', session],
     [globalThis, 'navigator', { locks: webLocks(scheduler) }],
     [AbortSignal, 'timeout', (ms) => ({ until: scheduler.now + ms })],
     [globalThis, 'addEventListener', (_, listener) => listeners.set(listener, scheduler.current)],

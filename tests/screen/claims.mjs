@@ -1,10 +1,11 @@
-// The oracle for the page: what each statement claims, judged against the nodes' true state. It
-// imports nothing from the narrator or the labels.
+// The one judge of the narrator's statements, and of the cards. It checks them as data against the
+// nodes' true state, and imports nothing from the narrator or the labels.
 //
 // A `truth` has `n`, `r` and `w`; `replicas`, the names on the key's preference list; `sides`, if
 // the network is partitioned; `requests`, newest first; `erasedAt`, when a disk was last lost; and
 // `nodes`, which gives each name its `state`, `membership`, `suspects` and `copies`. A copy has `versions`, and
-// `hintFor` if it is a hint. A version has an `id`, a `value` and `isNewest`.
+// `hintFor` if it is a hint. A version has an `id`, a `value` and `isNewest`. `of(key)` returns the
+// truth of another key.
 
 import { flawsOfAccount } from './witness.mjs';
 
@@ -38,11 +39,11 @@ const isForgotten = (truth) => (name) =>
   truth.erasedAt > 0 && !truth.members.includes(name) && !truth.removed.has(name);
 const hasHint = (truth, { holder, owner }) =>
   truth.nodes[holder].copies.some(({ hintFor }) => hintFor === owner);
-const forCart = ({ requests }) => requests.filter(({ key }) => key === 'cart:ann');
-const seenByAnn = (truth) =>
-  forCart(truth).find((op) => op.client === 'Ann' && op.outcome === 'ok');
-const hasAnnSeen = (truth) =>
-  same(valuesOf(seenByAnn(truth)?.versions ?? []), valuesOf(newestOf(truth)));
+const forKey = (truth) => truth.requests.filter(({ key }) => key === truth.key);
+const seenBy = (truth, { client }) =>
+  forKey(truth).find((op) => op.client === client && op.outcome === 'ok');
+const hasSeen = (truth, subject) =>
+  same(valuesOf(seenBy(truth, subject)?.versions ?? []), valuesOf(newestOf(truth)));
 const areAllCurrent = (truth) =>
   valuesOf(newestOf(truth)).length > 0 &&
   truth.replicas.every((name) => isUp(truth)(name) && isCurrent(truth, name));
@@ -55,7 +56,7 @@ const mayBeFallback = ({ nodes, replicas }, name) =>
 const isSavedWith = (truth, hints) =>
   hints.every(
     (hint) => hasHint(truth, hint) && isUp(truth)(hint.holder) && isDown(truth)(hint.owner),
-  ) && forCart(truth).find(({ kind }) => kind !== 'get')?.outcome === 'ok';
+  ) && forKey(truth).find(({ kind }) => kind !== 'get')?.outcome === 'ok';
 
 const suspectersOf = (truth, node) =>
   members(truth).filter((name) => isUp(truth)(name) && truth.nodes[name].suspects.includes(node));
@@ -69,9 +70,46 @@ const isTrueRoute = (truth, { coordinator, suspected = [], unsuspected = [] } = 
 const isTrueReason = (truth, { is, holder, owner }) =>
   (is === 'suspected') === truth.nodes[holder].suspects.includes(owner);
 
+/** Nobody can know what a dead node stores, unless it has reported that. */
+const known = (truth) => only(truth, ([, { state }]) => state !== 'down');
+
+const requestIn = ({ requests }, { id }) => requests.find((op) => op.id === id) ?? {};
+
+/** A node that has died since may not have reported who responded. */
+function hasQuorum(truth, request, responders) {
+  const { outcome, need, key } = requestIn(truth, request);
+  const answered = request.answers.map(({ node }) => node);
+  return (
+    [outcome, key].join() === ['ok', request.key].join() &&
+    (need === 0 || need === request.need) &&
+    new Set(responders).size === Math.min(request.need, new Set(answered).size) &&
+    responders.every((name) => answered.includes(name))
+  );
+}
+
+/** `truth.formerReplicas` has the replicas of the table's keys before the join or the removal. */
+function areTrueMoves(whole, moves) {
+  const isTrue = ([key, before]) => {
+    const truth = whole.of(key);
+    const move = moves.find((it) => it.key === key);
+    if (!move) return same(before, truth.replicas) || newestOf(known(truth)).length === 0;
+    const hasSource = named(truth, 'up').some((name) => versionsOn(truth.nodes[name]).length > 0);
+    const isMoved = (name, from, to) => !name || (from.includes(name) && !to.includes(name));
+    return (
+      isMoved(move.from, before, truth.replicas) &&
+      isMoved(move.to, truth.replicas, before) &&
+      move.isStranded !== hasSource
+    );
+  };
+  return !moves || [...(whole.formerReplicas ?? [])].every(isTrue);
+}
+
 /** For each kind of statement, whether it is true. */
 const CLAIMS = {
-  placement: (truth, { n }) => n === truth.n,
+  placement: (truth, { n, key, replicas }) =>
+    replicas
+      ? same(replicas, truth.of(key).replicas) && n === Math.min(truth.n, truth.members.length)
+      : n === truth.n,
   stored: (truth, { nodes, bystanders }) =>
     same(nodes, truth.replicas) &&
     areAllCurrent(truth) &&
@@ -81,23 +119,12 @@ const CLAIMS = {
       nodes,
       truth.replicas.filter((name) => !isCurrent(truth, name)),
     ),
-  siblings: (truth, { count, read }) =>
+  siblings: (truth, { count, read, subject }) =>
     count > 1 &&
     count === newestOf(truth).length &&
     (read === 'nothing' ||
-      (seenByAnn(truth)?.kind === 'get' && hasAnnSeen(truth) === (read === 'all'))),
-  unseen: (truth) => newestOf(truth).length > 0 && !hasAnnSeen(truth),
-  discarded(truth, { client, value }) {
-    const requests = forCart(truth);
-    const hasRead = ({ kind, context, outcome }) =>
-      kind !== 'get' &&
-      outcome !== 'refused' &&
-      requests.find(({ id }) => id === context)?.versions.some((one) => one.value === value);
-    const isAcknowledged = (op) =>
-      op.client === client && op.value === value && op.outcome === 'ok';
-    const at = requests.findIndex(isAcknowledged);
-    return truth.versioning !== 'dotted' && at >= 0 && !requests.slice(0, at).some(hasRead);
-  },
+      (seenBy(truth, subject)?.kind === 'get' && hasSeen(truth, subject) === (read === 'all'))),
+  unseen: (truth, { subject }) => newestOf(truth).length > 0 && !hasSeen(truth, subject),
   deleted(truth) {
     const newest = newestOf(only(truth, ([, { state }]) => state !== 'down'));
     return newest.length > 0 && valuesOf(newest).length === 0;
@@ -133,28 +160,82 @@ const CLAIMS = {
     fallbacks.every((name) => !truth.replicas.includes(name)),
   handoff: (truth, hint) => hasHint(truth, hint) && [hint.holder, hint.owner].every(isUp(truth)),
   'handed-off': (truth) => areAllCurrent(truth) && truth.hasHadHint,
-  coordinating: (truth, { node, kind }) =>
-    isUp(truth)(node) && forCart(truth).some((op) => op.kind === kind && op.outcome === 'pending'),
-  'coordinator-down': (truth, { node }) => !isUp(truth)(node),
-  'coordinator-restarted': (truth, { node }) => isUp(truth)(node),
   // It claims only that the cart will change, which the outlook's own tests check.
   settling: () => true,
   replicating: (truth, { node, n }) =>
-    n === truth.n && isUp(truth)(node) && forCart(truth)[0].outcome === 'ok',
-  partition: ({ sides }, { from, to }) =>
-    Boolean(sides) && from.every((a) => to.every((b) => sides.separates(a, b))),
-  request: ({ requests, r, w }, { client, kind, key, outcome, need, quorum }) =>
-    requests.some(
-      (op) =>
-        [op.client ?? 'The client', op.kind, op.key, op.outcome].join() ===
-        [client, kind, key, outcome].join(),
+    n === truth.n && isUp(truth)(node) && forKey(truth)[0].outcome === 'ok',
+  partition: ({ sides, members }, { from, to }) =>
+    Boolean(sides) &&
+    [...from, ...to].every((name) => members.includes(name)) &&
+    from.every((a) => to.every((b) => sides.separates(a, b))),
+
+  pending: (truth, { request, node, stage, need }) =>
+    [request.via, request.coordinator].includes(node) &&
+    isUp(truth)(node) === (stage !== 'stopped') &&
+    (stage !== 'forwarding' || !truth.of(request.key).replicas.includes(node)) &&
+    (stage !== 'restarted' || truth.restarted.has(node)) &&
+    need === (requestIn(truth, request).need || truth[request.kind === 'get' ? 'r' : 'w']) &&
+    requestIn(truth, request).outcome === 'pending',
+  saved(whole, { request, responders, copies, siblings, discarded }) {
+    const truth = whole.of(request.key);
+    const isMade = ({ value, isNewest }) =>
+      isNewest && same(valuesOf([{ value }]), valuesOf([request]));
+    const stores = (name) =>
+      truth.nodes[name].copies.some(({ hintFor, versions }) => !hintFor && versions.some(isMade));
+    const running = truth.members.filter(isUp(truth));
+    // Two writes of one value, or two deletes, look alike.
+    const isUnique = newestOf(truth).filter(isMade).length === 1;
+    return (
+      hasQuorum(truth, request, responders) &&
+      (siblings === newestOf(truth).length || siblings === newestOf(known(truth)).length) &&
+      (!copies ||
+        !isUnique ||
+        same(
+          copies.nodes.filter((name) => running.includes(name)),
+          running.filter(stores),
+        )) &&
+      (copies?.hints ?? []).every((hint) => hasHint(truth, hint)) &&
+      (discarded.length === 0 || truth.versioning !== 'dotted')
+    );
+  },
+  read: (truth, { request, responders, updated }) =>
+    hasQuorum(truth, request, responders) &&
+    updated.every((name) => request.answers.some(({ node }) => node === name)),
+  down: (truth, { node, hasLostDisk, isSuspected }) =>
+    isDown(truth)(node) &&
+    (!hasLostDisk || versionsOn(truth.nodes[node]).length === 0) &&
+    isSuspected === (truth.members.some(isUp(truth)) && isSuspectedByAll(truth, node)),
+  recovery(truth, { node, suspecters, waiting }) {
+    const back = node ? [node] : truth.members.filter(isUp(truth));
+    return (
+      back.every(isUp(truth)) &&
+      same(suspecters, new Set(back.flatMap((name) => suspectersOf(truth, name)))) &&
+      waiting.every(({ holder, key }) =>
+        back.some((owner) => hasHint(truth.of(key), { holder, owner })),
+      )
+    );
+  },
+  join: (truth, { node, side, moves }) =>
+    truth.members.includes(node) &&
+    same(
+      side ?? [],
+      truth.members.filter(
+        (it) =>
+          truth.sides &&
+          it !== node &&
+          !truth.sides.separates(node, it) &&
+          !truth.sides.separates(it, node),
+      ),
     ) &&
-    (quorum.length === 0 || (new Set(quorum).size === need && need === (kind === 'get' ? r : w))),
+    areTrueMoves(truth, moves),
+  leave: (truth, { node, moves }) => !truth.members.includes(node) && areTrueMoves(truth, moves),
+  event: (_, { text }) => text !== '',
 
   starting: ({ age }) => age < 6_000,
   connecting: ({ age, isServerUp }) => age < 6_000 || !isServerUp,
   disconnected: ({ isServerUp }) => !isServerUp,
-  unknown: (truth, { nodes }) => nodes.every((name) => !truth.nodes[name]?.hasHost),
+  unknown: (truth, { nodes, areSuspected }) =>
+    nodes.every((name) => !isUp(truth)(name) && (!areSuspected || isSuspectedByAll(truth, name))),
   'no-ring': (truth) =>
     members(truth)
       .filter(isUp(truth))
@@ -167,52 +248,38 @@ const CLAIMS = {
   forming: (truth) => Object.values(truth.nodes).some(({ isMoving }) => isMoving),
   'too-small': (truth, statement) => statement.members < Math.max(truth.r, truth.w),
   joining: (truth) => Object.values(truth.nodes).some(({ membership }) => membership === 'joining'),
-  joined: (truth, { node, isKnownToAll }) => {
-    const running = members(truth).filter(isUp(truth));
-    const knowing = running.filter((name) => truth.nodes[name].knows.includes(node));
-    return node in truth.nodes && (!isKnownToAll || knowing.length === running.length);
-  },
-  leaving: (truth, { nodes }) => nodes.every((name) => truth.nodes[name]?.membership === 'leaving'),
-  left: (truth, { node }) =>
-    (truth.removed.has(node) || isForgotten(truth)(node)) &&
-    !(isUp(truth)(node) && truth.nodes[node].membership === 'leaving'),
-  sending: ({ requests }, { client }) =>
-    requests.some((op) => op.client === client && op.outcome === 'pending'),
-  'other-key': (truth, { key }) => key === truth.key,
-  'all-keys': (truth) => truth.key === '',
 };
 
-const REPAIR =
-  /(?:Read repair|Anti-entropy|A transfer) (?:updated|refilled|reached) ([^.]+?)(?: from [^.]+)?\.(?= |$)/g;
-
 /** Returns what is false about a statement of the narrator, or nothing. */
-export function falsehoodOf(truth, statement, whole) {
-  const repairs = statement.repaired ? [...whole.matchAll(REPAIR)] : [];
-  const text = statement.repaired ? whole.replace(REPAIR, '').replace(/ +/g, ' ').trim() : whole;
+export function falsehoodOf(truth, statement) {
   // One moment shows only the result. `held-story.test.mjs` checks the mechanism and the source.
-  const hasCopy = (name) => !isUp(truth)(name) || versionsOn(truth.nodes[name]).length > 0;
-  if (!repairs.every(([, names]) => names.split(/, | and /).every(hasCopy)))
-    return `the narrator says ${whole}`;
+  const hasCopy = ({ to }) => !isUp(truth)(to) || versionsOn(truth.nodes[to]).length > 0;
+  if (!(statement.repaired?.recoveries ?? []).every(hasCopy))
+    return `the narrator says ${JSON.stringify(statement.repaired)}`;
   if (statement.is === 'account') {
-    const flaws = flawsOfAccount(truth, statement.facts, text);
-    return flaws[0] && `the narrator says ${text} (${flaws.join('; ')})`;
+    const { key } = statement.facts.view;
+    // An account speaks of its request's own quorum.
+    const { r, w } = statement.facts.snap.ring;
+    const flaws = flawsOfAccount(
+      { ...(key === truth.key ? truth : truth.of(key)), r, w },
+      statement.facts,
+    );
+    return flaws[0] && `the account has flaws: ${flaws.join('; ')}`;
   }
   const { route, reasons = [] } = statement;
   const isTrue =
-    CLAIMS[statement.is]?.(truth, statement, text) &&
+    CLAIMS[statement.is]?.(truth, statement) &&
     isTrueRoute(truth, route) &&
     reasons.every((reason) => isTrueReason(truth, reason));
   return isTrue ? undefined : `the narrator says ${JSON.stringify(statement)}`;
 }
 
-/** A sentence may claim more than its statement, or promise what the main button does not do. */
-export function falseWords(sentence, action, { restarted }) {
-  const [, node] = /(\w+) (is back|restarted|has restarted)/.exec(sentence) ?? [];
-  const promised = { 'She reads': 'read', 'her next write merges': 'add' };
-  const [, next] = Object.entries(promised).find(([words]) => sentence.includes(words)) ?? [];
-  const isBroken = next && ['read', 'add'].includes(action?.do) && action.do !== next;
-  if (isBroken) return `“${sentence}”, but the main button does ${action.do}`;
-  return node && !restarted.has(node) ? `“${sentence}”, but ${node} was never down` : undefined;
+/** A statement may promise what the main button does not do, or a return of a node that never left. */
+export function falsePromise({ statement: { is, read, node }, action }, { restarted }) {
+  const promised = is === 'unseen' ? 'read' : { nothing: 'read', all: 'add' }[read];
+  if (promised && ['read', 'add'].includes(action?.do) && action.do !== promised)
+    return `the narrator promises to ${promised}, but the main button does ${action.do}`;
+  return is === 'returning' && !restarted.has(node) ? `${node} was never down` : undefined;
 }
 
 /** A client's card shows what it is writing, or else what it last wrote or read. */

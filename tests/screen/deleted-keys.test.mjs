@@ -37,7 +37,7 @@ test('a tombstone beside a value is no sibling, and no read lacks it', () =>
     client.chosenName = 'Bob';
     await send('put', CART, 'tea');
     await send('delete', CART);
-    expect(account()).toMatch(/store the newest version/);
+    expect(account()).toMatch(/^Bob’s delete succeeded, but it had not seen the version “milk”/);
     await send('get', CART);
     expect(account()).not.toMatch(/sibling|concurrent|lacks|stale|tombstone/);
 
@@ -77,9 +77,7 @@ test('without a replica, a visitor’s get and delete fail, but Ann can read her
     expect(await send('delete', CART)).toMatch(/could not be read first/);
     expect(client.requests.map(({ kind }) => kind)).toEqual(['get', 'get']);
 
-    await one.run('read', () =>
-      perform(ring, commands, { do: 'read', command: { get: { key: CART } } }),
-    );
+    await one.run('read', () => perform(one.port, { do: 'read', command: { get: { key: CART } } }));
     await world.scheduler.pass(20_000);
     expect(ring.client.requests[0]).toMatchObject({ client: 'Ann', outcome: 'ok', versions: [] });
   }));

@@ -11,7 +11,7 @@ import { CART, FIRST_MINUTE } from '../../www/src/state/content/scenarios';
 import { legsOf } from '../../www/src/state/course';
 import { marksOf } from '../../www/src/ui/ring/detection-marks';
 import { replicaLabels } from '../../www/src/ui/ring/labels';
-import { falseMark, falseSentence } from './detection-claims.mjs';
+import { falseMark, falseStatement } from './detection-claims.mjs';
 import { quorumBoxOf, textOf } from './screen.mjs';
 import { Simulation } from './simulation.mjs';
 
@@ -147,7 +147,7 @@ class Visitor {
     witness.quorum = quorumBoxOf(run);
     const followed = this.ahead.detection.followed.map(({ name }) => name);
     const context = `at ${now} ms of ${JSON.stringify(JSON.parse(run.kept).script)}: ${caption}`;
-    expect(falseSentence(witness, caption), context).toBeUndefined();
+    expect(falseStatement(witness, this.narration.statement), context).toBeUndefined();
     expect(falseMark(witness, marks, followed), context).toBeUndefined();
     sim.free();
     const flying = Array.from({ length: run.frame.messages }, (_, i) => i);

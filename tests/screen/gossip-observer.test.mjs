@@ -202,7 +202,7 @@ test('the same faults give the same opinions on both engines', () =>
     await askAfter(500);
     await askAfter(14_500);
     const put = { key: CART, value: 'milk', via: 'A' };
-    await one.run('write', () => perform(ring, commands, { do: 'add', command: { put } }));
+    await one.run('write', () => perform(one.port, { do: 'add', command: { put } }));
     await world.scheduler.pass(5_000);
     await one.run('restart', () => commands.restart('C'));
     await askAfter(5_000);

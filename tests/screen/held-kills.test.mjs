@@ -34,7 +34,7 @@ test.each(ALL ? KILLS : KILLS.filter(isInSample))(
 
       // The account is true at once, because it has not waited for a replay.
       const { statement } = one.narration();
-      expect(statement).toMatchObject({ is: 'account', facts: { request: op } });
+      expect(statement).toMatchObject({ is: 'account', facts: { request: { id: op.id } } });
       expect(flawsOfAccount(one.truth(), statement.facts), caption(one)).toEqual([]);
       for (const lie of [
         { is: 'absent', absent: { nodes: [node === 'F' ? 'E' : 'F'], how: 'down' } },

@@ -41,18 +41,18 @@ async function writeWithoutC(one) {
 
 test('the what-if kills A in mid-write, and a read says that the write took effect', () =>
   withCart(async (one) => {
-    const { label, run } = whatIfOffer(one.ring, one.commands, one.narration());
+    const { label, run } = whatIfOffer(one.port, one.narration());
     expect(label).toBe('What if A dies during a write?');
     await one.run(label, run);
     await says(one, /^A went down before it answered, so Ann’s write timed out. Yet A, B and C/, 0);
-    expect(whatIfOffer(one.ring, one.commands, one.narration())).toBeUndefined();
+    expect(whatIfOffer(one.port, one.narration())).toBeUndefined();
     await one.press();
     await says(one, /returned “milk”.* So Ann’s write took effect, although it timed out/, 0);
   }));
 
 test('the what-if is not offered while a node is down', () =>
   withCart(async (one) => {
-    const offer = () => whatIfOffer(one.ring, one.commands, one.narration());
+    const offer = () => whatIfOffer(one.port, one.narration());
     expect(offer()).toBeDefined();
     // F is no replica, so the cart is at rest after the write.
     await fault(one, 'F');
@@ -164,7 +164,9 @@ test('Next hop says which messages are in mid-air, and which are lost', () =>
     await fault(one, 'B');
     expect(heldCaption(one)).toContain('The write request from A to B is lost.');
     await nextHop(one);
-    expect(heldCaption(one)).toMatch(/confirm\. The acknowledgement from C to A is in mid-air\.$/);
+    expect(heldCaption(one)).toMatch(
+      /responses\. The acknowledgement from C to A is in mid-air\.$/,
+    );
     await nextHop(one);
     expect(heldCaption(one)).toBe('The hinted replica from A to D is in mid-air.');
   }));
@@ -243,7 +245,7 @@ test('a plain write never says that it “succeeded” on its way to the next qu
     await one.run('continue', () => one.ring.held.setPaused(false));
     const isOver = () => told.add(one.narration().statement.is) && one.ring.held.isOver;
     await one.world.scheduler.until(isOver, 30_000, 10);
-    expect([...told]).toEqual(['coordinating', 'stored']);
+    expect([...told]).toEqual(['pending', 'stored']);
   }));
 
 test('the loss of the only hint is told', () =>

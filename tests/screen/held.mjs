@@ -20,9 +20,9 @@ export const heldCaption = (one) => plainText(duringHold(one.ring, caption(one))
 
 /** Starts the action's request, and pauses it once so many hops have begun. Returns the request. */
 export async function pauseAfter(one, hops, action = one.narration().action) {
-  const { ring, commands, thread, world } = one;
+  const { ring, thread, world } = one;
   const before = ring.held;
-  void thread.run(() => perform(ring, commands, action));
+  void thread.run(() => perform(one.port, action));
   const isThere = () => ring.held !== before && ring.held.phase.is !== 'starting';
   await world.scheduler.until(() => isThere() && ring.held.hops === hops, 30_000, 10);
   expect([ring.held.hops, ring.held.isOver]).toEqual([hops, false]);

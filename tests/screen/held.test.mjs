@@ -30,9 +30,9 @@ const READ = { do: 'read', command: { get: { key: CART, via: 'A' } } };
 const suspicions = ({ ring }) =>
   ring.members.flatMap(({ observed }) => observed.report.node?.suspects ?? []);
 const cards = ({ ring: { run } }) => run.snap.key.holders.map(({ node }) => run.nodeName(node));
-const annsCard = ({ ring }) => clientLabels(ring.run.snap.ops, true)[0].lines.at(-1).text;
+const annsCard = ({ ring }) => clientLabels(ring.run.snap.ops, false)[0].lines.at(-1).text;
 
-test('a write is drawn as it happens, and shows no latency', () =>
+test('a write is drawn as it happens', () =>
   withCart(async (one) => {
     const { ring, world } = one;
     const op = await pauseAfter(one, 0);
@@ -54,14 +54,14 @@ test('a write is drawn as it happens, and shows no latency', () =>
 
     await pauseAfter(one, 0, READ);
     await finish(one);
-    expect(caption(one)).toMatch(/^Ann’s read of cart:ann succeeded: A and [BC] responded/);
+    expect(annsCard(one)).toBe('✓ Read');
   }));
 
 test('a request that is sent during a pause waits too', () =>
   withCart(async (one) => {
-    const { ring, commands, world } = one;
+    const { ring, world } = one;
     const write = await pauseAfter(one, 1);
-    void one.thread.run(() => perform(ring, commands, READ));
+    void one.thread.run(() => perform(one.port, READ));
     await world.scheduler.pass(20_000);
     expect([write.outcome, ring.held.op.kind, ring.held.hops]).toEqual(['ok', 'get', 0]);
     await finish(one);
@@ -318,7 +318,7 @@ test.each(Object.keys(ENDINGS))('a hold ends, loses nothing, and says “%s”',
     };
     await request({ kind: 'put', key: 'before', value: 'jam' });
     await world.scheduler.pass(4_000);
-    await one.run('show', () => perform(ring, commands, { do: 'show-cart' }));
+    await one.run('show', () => perform(one.port, { do: 'show-cart' }));
     const op = await pauseAfter(one, 1);
     const notices = new Set();
     ring.ui.on('change', () => notices.add(ring.ui.notice));
@@ -399,7 +399,7 @@ test('the shoppers wait for the shop’s live write, whose coordinator is killed
   withShop({}, async (one) => {
     const { ring, commands, world } = one;
     await shown(one, 'Kill E');
-    void one.thread.run(() => writeLive(ring, commands));
+    void one.thread.run(() => writeLive(one.port));
     await world.scheduler.pass(5_000);
     expect([ring.held.hops, ring.held.isPaused]).toEqual([0, true]);
     await nextHop(one);
@@ -428,7 +428,7 @@ test('the shoppers wait for the shop’s live write, whose coordinator is killed
     await expectNothingLost(one);
 
     // The next live write supersedes the one that timed out.
-    void one.thread.run(() => writeLive(ring, commands));
+    void one.thread.run(() => writeLive(one.port));
     await world.scheduler.until(() => ring.held.op && ring.held.op !== op, 10_000, 10);
     await finish(one);
     expect([holdersOf(one, 'milk'), holdersOf(one, 'milk, eggs').length]).toEqual([[], 3]);
@@ -437,11 +437,11 @@ test('the shoppers wait for the shop’s live write, whose coordinator is killed
 test('a coordinator that restarts during a request is not said to work on it', () =>
   withCart(async (one) => {
     await pauseAfter(one, 0);
-    expect(caption(one)).toMatch(/^A contacts the replicas/);
+    expect(caption(one)).toMatch(/^A coordinates Ann’s write/);
     await one.run('kill', () => one.commands.fault('A', 'kill'));
     await one.run('pause', () => one.ring.held.setPaused(true));
     await one.run('restart', () => one.commands.restart('A'));
     await one.run('pause', () => one.ring.held.setPaused(true));
     await one.world.scheduler.pass(500);
-    expect(caption(one)).toMatch(/^A has restarted, and has forgotten the request/);
+    expect(caption(one)).toMatch(/^A has restarted, and has forgotten Ann’s write/);
   }));

@@ -41,9 +41,8 @@ test.each(['cart', 'shop'])(
   'the %s tells of a killed node’s pending removal, and offers no restart',
   (kind) =>
     withVisit(RING, async (one) => {
-      const { ring, commands, confirmations, shop, world } = one;
-      const unused = { expectKill() {}, backButton() {}, told: () => ({}) };
-      const guide = new Guide({ ring, commands, confirmations, ...unused });
+      const { ring, commands, shop, world } = one;
+      const guide = new Guide(one.port, { backButton() {}, note() {} });
       const footer = () => {
         const { caption, main, offersRemedy } = guide.guidance();
         return [plainText(caption), ...textsOf(main), offersRemedy('Restart') ? 'Restart' : ''];
@@ -72,8 +71,8 @@ test.each(['cart', 'shop'])(
 
 test('the ring counts as shared for as long as another tab watches it', () =>
   withVisit(RING, async (one) => {
-    const { ring, commands, world } = one;
-    const state = () => [isShared(ring), Boolean(whatIfOffer(ring, commands, one.narration()))];
+    const { ring, world } = one;
+    const state = () => [isShared(ring), Boolean(whatIfOffer(one.port, one.narration()))];
     const options = { dialsVia: true, wants: () => true, onSteps() {}, onChange() {} };
     const other = new Thread(world.scheduler, 'other tab').run(
       () => new Reports(ring.link, options),

@@ -7,7 +7,7 @@ import { labelOf } from '../../www/src/narrator/first-words';
 import { marksOf } from '../../www/src/ui/ring/detection-marks';
 import { messagesIn } from '../stack/network.mjs';
 import { loadModule } from '../stack/world.mjs';
-import { falseMark, falseSentence } from './detection-claims.mjs';
+import { falseMark, falseStatement } from './detection-claims.mjs';
 import { caption, finish, holdersOf, pauseAfter } from './held.mjs';
 import { quorumBoxOf } from './screen.mjs';
 import { settingsOf, withVisit } from './visit.mjs';
@@ -169,7 +169,8 @@ class Watcher {
     const witness = this.#witness();
     const followed = [...'BC'].filter((name) => one.ring.detection.follows(name));
     const text = caption(one);
-    const problem = falseSentence(witness, text) ?? falseMark(witness, marks, followed);
+    const problem =
+      falseStatement(witness, one.narration().statement) ?? falseMark(witness, marks, followed);
     this.#falseSince = problem && (this.#falseSince ?? scheduler.now);
     // A held write's packets wait at their sender, where the network has not seen them.
     if (one.ring.holding) this.#falseSince = undefined;
@@ -191,12 +192,12 @@ class Watcher {
 
   /** Presses the main button, and waits until it offers the next action. */
   async press(label, next) {
-    const { ring, commands, thread, world } = this.one;
+    const { ring, thread, world } = this.one;
     expect(this.label).toBe(label);
     this.frames = [];
     if (label.startsWith('Add')) this.writtenAt = world.scheduler.now;
     const { action } = this.one.narration();
-    void thread.run(() => perform(ring, commands, action));
+    void thread.run(() => perform(this.one.port, action));
     await this.until(() => this.label === next && !ring.holding);
   }
 }

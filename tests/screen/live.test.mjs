@@ -18,7 +18,7 @@ function visit(seed, told) {
       await one.deed(scheduler.rng, number)();
       await scheduler.pass(scheduler.rng.pick([100, 1_000, 3_000]));
       await one.check();
-      const { is } = one.narration().statement;
+      const { is } = one.narration().statement ?? {};
       told[is] = (told[is] ?? 0) + 1;
     }
     await one.followMainButton();
@@ -88,7 +88,7 @@ test.each(['kill', 'lose-disk'])('a removal that waits for refills can go on (%s
   withVisit(DEFAULT_RING, async (one) => {
     const { commands, world } = one;
     const step = async (what, work) => expect(await one.run(what, work)).toBeUndefined();
-    const statement = () => world.scheduler.pass(3_000).then(() => one.narration().statement);
+    const statement = () => world.scheduler.pass(3_000).then(() => one.port.status?.statement);
     await one.press();
     const [node, ...others] = one.truth().replicas;
     // The key cannot move to its next replica, which is down.
@@ -96,7 +96,7 @@ test.each(['kill', 'lose-disk'])('a removal that waits for refills can go on (%s
     await step(kind, () => commands.fault(node, kind));
     await step('remove', () => commands.remove(node));
     for (const name of others) {
-      expect((await statement()).is).not.toBe('removal-waits');
+      expect((await statement())?.is).not.toBe('removal-waits');
       await step('erase', () => commands.fault(name, 'lose-disk'));
       await step('restart', () => commands.restart(name));
     }
@@ -142,7 +142,7 @@ test('a removed node that returns late hands over its data, and is then no longe
       membership: 'removed',
       keys: 0,
     });
-    expect(one.narration().statement.is).not.toBe('leaving');
+    expect(ring.run.snap.leavers).toEqual([]);
   }));
 
 /** D never hears of G, so it founds the ring again without waiting for G. */

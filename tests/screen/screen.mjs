@@ -12,8 +12,8 @@ import {
   falseClocks,
   falseEmpty,
   falsehoodOf,
+  falsePromise,
   falseValue,
-  falseWords,
   flawOf,
 } from './claims.mjs';
 
@@ -40,16 +40,15 @@ export function flawOn(run, { statement, action }, versioning) {
 export function promptFalsehoodOn(run, { statement, action }, truth) {
   const requests = (run.snap?.ops ?? []).filter(({ key }) => key === truth.key);
   const cards = clientStatements(requests, false).map((one) => falseEmpty(truth, one));
-  return falseWords(textOf(statement), action, truth) ?? cards.find(Boolean);
+  return falsePromise({ statement, action }, truth) ?? cards.find(Boolean);
 }
 
 /** Returns the first statement on the screen that is false, or nothing. */
 export function falsehoodOn(run, { statement, action }, truth) {
   const { key: view, ops, unreported: live } = run.snap ?? {};
-  const told =
-    falsehoodOf(truth, statement, textOf(statement)) ??
-    falseWords(textOf(statement), action, truth);
-  if (told || !view || truth.isServerUp === false || truth.hasRing === false) return told;
+  const told = falsehoodOf(truth, statement) ?? falsePromise({ statement, action }, truth);
+  if (told) return `${told}: “${textOf(statement)}”`;
+  if (!view || truth.isServerUp === false || truth.hasRing === false) return undefined;
   const copies = copyStatements(run, view).map((copy) => [run.nodeName(copy.node), copy]);
   const requests = ops.filter(({ key }) => key === view.key);
   const missed = clientLabels(requests, Boolean(live)).filter(({ lines }) =>

@@ -5,7 +5,7 @@ import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { WindowNodes } from '../../www/src/live/hosting/window-nodes';
 import { RING } from '../stack/machines.mjs';
 import { Thread } from '../stack/scheduler.mjs';
-import { settingsOf, withVisit } from './visit.mjs';
+import { settingsOf, Visit, withVisit } from './visit.mjs';
 
 export const EAST = [...'CFIL'];
 export const EDGE = {
@@ -95,4 +95,16 @@ export async function expectNothingLost(one) {
   const holders = ({ key, id }) => stores.filter((it) => it[key]?.some((v) => v.id === id));
   expect(due.length).toBeGreaterThan(100);
   expect(due.filter((write) => holders(write).length < 3)).toEqual([]);
+}
+
+/** Closes the page without warning, and opens it again. */
+export async function reload(one) {
+  const { thread, world } = one;
+  if (world.hosts === 'worker') cutPower(world, () => thread.end());
+  else thread.end();
+  const next = new Visit(world);
+  // The ring has been founded, and a server's nodes are still running.
+  world.found = () => {};
+  await next.open(false);
+  return next;
 }

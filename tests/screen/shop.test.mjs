@@ -312,9 +312,9 @@ test('a busy device gets less traffic until it keeps up again', () =>
 
 test('Ann’s cart stays in view while shoppers run, and they are named', () =>
   withShop({ isShop: false }, async (one) => {
-    const { ring, commands, world } = one;
+    const { ring, world } = one;
     await one.run('shop', () => ring.startShoppers());
-    await one.run('show', () => perform(ring, commands, { do: 'show-cart' }));
+    await one.run('show', () => perform(one.port, { do: 'show-cart' }));
     for (const step of ['add', 'kill', 'add', 'kill', 'add', 'restart']) {
       expect(await world.scheduler.until(() => ring.key !== CART, 6_000)).toBe(false);
       expect(one.narration().action.do).toBe(step);
@@ -337,7 +337,7 @@ test('a removal ends the news of a join, and leaving the shop ends the search fo
     await world.scheduler.pass(10_000);
     expect(ring.replay.news?.kind).not.toBe('join');
 
-    const leave = () => perform(ring, commands, { do: 'show-cart' });
+    const leave = () => perform(one.port, { do: 'show-cart' });
     const search = () => Promise.all([ring.follower.follow(), leave()]);
     expect(await one.run('search', search)).toBeUndefined();
     expect(ring.follower.story).toBeNull();

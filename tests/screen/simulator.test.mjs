@@ -8,7 +8,7 @@ import { CartOutlook } from '../../www/src/narrator/cart-outlook';
 import { CART, FIRST_MINUTE } from '../../www/src/state/content/scenarios';
 import { falseRemark } from './card-claims.mjs';
 import { cardsOn, falsehoodOn, flawOn, weighted } from './screen.mjs';
-import { Simulation } from './simulation.mjs';
+import { Simulation, truthOf } from './simulation.mjs';
 
 const SEEDS = process.env.SEEDS ?? (process.env.ALL_SEEDS ? '0..640' : '0..24');
 const [FROM, TO] = SEEDS.split('..').map(Number);
@@ -17,61 +17,6 @@ const ACTIONS = 30;
 initSync({
   module: readFileSync(new URL('../../www/pkg/dynamo_playground_bg.wasm', import.meta.url)),
 });
-
-const descends = (a, b) => Object.entries(b).every(([actor, count]) => count <= (a[actor] ?? 0));
-
-/** Reads the nodes' stores from the engine, and finds the newest versions by their clocks. */
-function truthOf({ state, ring, key, ops }, erasedAt, isDotted) {
-  const isOn =
-    (name, owner) =>
-    ({ node, hint_for }) =>
-      ring.nodes[node].name === name && ring.nodes[hint_for]?.name === owner;
-  const copiesOf = ([name, { keys, hints }]) => [
-    ...(keys[CART] ? [{ versions: keys[CART] }] : []),
-    ...hints
-      .filter((hint) => hint.key === CART)
-      .map((hint) => ({
-        hintFor: hint.for,
-        versions: key.holders.find(isOn(name, hint.for))?.versions ?? [],
-      })),
-  ];
-  const all = Object.entries(state.nodes)
-    .flatMap(copiesOf)
-    .flatMap(({ versions }) => versions);
-  const judged = ({ clock, value }) => ({
-    id: JSON.stringify([Object.entries(clock).sort(), value]),
-    value,
-    // Dotted clocks have gaps that the engine does not report, so it must judge those itself.
-    isNewest: isDotted
-      ? key.alive.some(
-          (one) => one.value === value && descends(one.clock, clock) && descends(clock, one.clock),
-        )
-      : !all.some((other) => descends(other.clock, clock) && !descends(clock, other.clock)),
-  });
-  const nodes = Object.entries(state.nodes).map(([name, node]) => {
-    const copies = copiesOf([name, node]).map((copy) => ({
-      ...copy,
-      versions: copy.versions.map(judged),
-    }));
-    const { suspects = [] } = node;
-    return [name, { state: node.state === 'crashed' ? 'down' : node.state, copies, suspects }];
-  });
-  const index = (name) => ring.nodes.findIndex((one) => one.name === name);
-  const separates = (a, b) =>
-    ring.cuts.some(({ from, to }) => from.includes(index(a)) && to.includes(index(b)));
-  return {
-    ...ring,
-    key: CART,
-    nodes: Object.fromEntries(nodes),
-    replicas: key.walk
-      .filter(({ place }) => place <= ring.n)
-      .map(({ node }) => ring.nodes[node].name),
-    sides: ring.cuts?.length > 0 && { separates },
-    requests: ops,
-    erasedAt,
-    hasHadHint: state.counters.hints_delivered > 0,
-  };
-}
 
 function randomCommand(rng, { state, ops }, number) {
   const names = Object.keys(state.nodes).filter((name) => state.nodes[name].state !== 'left');
@@ -142,7 +87,8 @@ async function visit(seed, told, opening = () => [].values(), actions = ACTIONS)
     for (const [name, { state }] of Object.entries(run.snap.state.nodes))
       if (state === 'crashed') restarted.add(name);
     const narration = ahead.narration(run.snap);
-    const truth = { ...truthOf(run.snap, erasedAt, versioning === 'dotted'), restarted };
+    const truth = { ...truthOf(run.snap, versioning), erasedAt, restarted };
+    truth.of = () => truth;
     truth.replay = ({ request, outlook }) => ({
       scenario: run.kept,
       moved_ms: outlook.from_ms,

@@ -125,17 +125,16 @@ test('if no node starts after a reload, the page says so, and can try again', ()
     failing = 'ABCDEF';
     const ring = await run(() => new LiveRing(first.visit, () => {}));
     const port = new RealPort(ring, { desktop: { hasWindows: () => false } });
-    const { commands } = port;
     await scheduler.pass(2_000);
-    const { statement, action } = narrationOf(ring, commands);
-    expect([statement.is, action.nodes]).toEqual(['not-started', [...failing]]);
+    const { statement, action } = narrationOf(port, true);
+    expect([statement.is, action.label]).toEqual(['not-started', 'Restart 6 nodes']);
     expect(new ShopHosts(port, {}, () => {}).interruption().text).toBe(
       'This browser has started 0 of the 6 nodes.',
     );
 
     failing = 'F';
-    await run(() => perform(ring, commands, action));
-    expect(narrationOf(ring, commands).statement.is).toBe('starting');
+    await run(() => perform(port, action));
+    expect(narrationOf(port, true).statement.is).toBe('starting');
     expect(await scheduler.until(() => ring.isSettled, STALL_MS)).toBe(true);
     await run(() => ring.stop());
   });

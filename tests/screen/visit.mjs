@@ -8,6 +8,7 @@ import { narrationOf, perform } from '../../www/src/features/live/narration';
 import { ShopHosts } from '../../www/src/features/live/shop';
 import { ShopPanels } from '../../www/src/features/shop/panels';
 import { LiveRing } from '../../www/src/live/ring';
+import { commandsOf } from '../../www/src/narrator/statements';
 import { RealPort } from '../../www/src/ports/real/port';
 import { KeyClient } from '../../www/src/ui/key-form/key-client';
 import { KeyForm } from '../../www/src/ui/key-form/key-form';
@@ -95,6 +96,11 @@ export class Visit {
         };
         this.panels = new ShopPanels(this.port, this.page);
         this.ring.ui.on('change', () => this.ring.isShop && this.panels.observe());
+        // As the whiteboard does, unless a test opens that.
+        this.ring.on('reported', () => {
+          const keys = this.port.requests.slice(0, 1).map(({ key }) => key);
+          if (this.ring.hasBoard && !this.board) this.port.watch(keys);
+        });
         thread.cleanups.add(() => this.ring.stop());
         return this.ring.ready;
       }),
@@ -103,13 +109,12 @@ export class Visit {
   }
 
   narration() {
-    return narrationOf(this.ring, this.commands);
+    return narrationOf(this.port, true);
   }
 
-  /** Opens every journal as a node would, so it needs nothing that the page has been told. */
-  truth() {
+  /** Opens every journal as a node would, but not those of the `hidden` nodes that are down. */
+  truth(key = this.ring.key, hidden = []) {
     const { machines, config, scheduler } = this.world;
-    const key = this.ring.key;
     const nameOf = (id) =>
       machines.find((one) => one.id === id)?.name ?? this.ring.reports.names.get(id);
     const disks = machines.map((machine) => {
@@ -117,6 +122,7 @@ export class Visit {
       const [report, status] = [peer.report([key || CART], 0, ''), peer.status()];
       const keys = KEYS.map((one) => peer.report([one], 0, '').named[0]);
       peer.free();
+      if (hidden.includes(machine.name) && !machine.isRunning) report.named[0].copies = [];
       return { machine, report, status, keys };
     });
     // Once all other disks are lost, the view of a node that was removed while down is not the ring.
@@ -147,7 +153,6 @@ export class Visit {
       {
         state: machine.isRunning ? 'up' : 'down',
         runtime: machine.runtime,
-        hasHost: machine.runtime === 'worker' || machine.host !== null,
         isErased: machine.disk.bytes.length === 0,
         // Only its memory tells a node that the others know of its departure.
         membership: (machine.status() ?? status).membership,
@@ -196,6 +201,7 @@ export class Visit {
       ...this,
       ...config,
       key,
+      of: (other) => this.truth(other),
       keys: Object.fromEntries(keys),
       age: scheduler.now,
       nodes: Object.fromEntries(nodes),
@@ -240,6 +246,10 @@ export class Visit {
     let problem;
     const isTrue = () => {
       const [narration, truth] = [this.narration(), this.truth()];
+      problem = 'there is no statement';
+      // The shop has a sentence of its own.
+      if (this.ring.isShop) narration.statement = this.port.status?.statement ?? { is: 'settling' };
+      if (!narration.statement) return false;
       const flaw =
         flawOn(this.ring.run, narration, truth.versioning) ??
         promptFalsehoodOn(this.ring.run, narration, truth);
@@ -290,29 +300,31 @@ export class Visit {
   }
 
   async press() {
-    const { ring, commands, world } = this;
+    const { ring, world } = this;
     const { action } = this.narration();
     if (!action) return;
     const before = world.machines.length;
+    const commands = commandsOf(action);
     const error = await this.run(`main button ${JSON.stringify(action)}`, () =>
-      perform(ring, commands, action),
+      perform(this.port, action),
     );
-    if (action.do === 'heal') this.side = null;
-    if (['kill', 'restart', 'heal'].includes(action.do)) this.faultAt = world.scheduler.now;
+    const [verb = action.do] = Object.keys(commands[0] ?? {});
+    if (verb === 'reconnect') this.side = null;
+    if (['crash', 'restart', 'reconnect'].includes(verb)) this.faultAt = world.scheduler.now;
     const [request] = ring.client.requests;
     const isDone = {
-      add: () => request.value?.endsWith(action.item) && request.outcome !== 'pending',
-      read: () => request.kind === 'get' && request.outcome !== 'pending',
-      kill: () => !world.machine(action.node).isRunning,
+      put: () => request.value?.endsWith(action.item) && request.outcome !== 'pending',
+      get: () => request.kind === 'get' && request.outcome !== 'pending',
+      crash: () => !world.machine(action.node).isRunning,
       restart: () =>
-        [action.command, ...(action.further ?? [])].every(
+        commands.every(
           // A removed node is deleted as soon as it has transferred its data.
           (it) => world.machine(it.restart.node)?.isRunning ?? true,
         ),
-      heal: () => !ring.run.snap.ring.cuts.length,
-      'add-node': () => world.machines.length > before,
+      reconnect: () => !ring.run.snap.ring.cuts.length,
+      join: () => world.machines.length > before,
       'show-cart': () => ring.key === CART,
-    }[action.do];
+    }[verb];
     if (error || !(await world.scheduler.until(isDone, 3_000)))
       throw new Error('the main button failed');
   }

@@ -42,7 +42,7 @@ function witnessOf(truth, request, hidden, made) {
   const indices = (isOnSide) =>
     names.flatMap((name, i) => (truth.side.includes(name) === isOnSide ? i : []));
   const copies = nodes
-    .flatMap(([, { keys, hints }]) => [keys[truth.key] ?? [], ...hints.map((it) => it.versions)])
+    .flatMap(([, { keys, hints }]) => [...Object.values(keys), ...hints.map((it) => it.versions)])
     .flat();
   const newest = [
     ...new Map(
@@ -64,6 +64,8 @@ function witnessOf(truth, request, hidden, made) {
       }),
       ops: truth.requests.map((op) => ({
         ...op,
+        // Only the nodes' reports tell who has responded to a real request.
+        ...(op.id === request?.id && { answers: request.answers, need: request.need }),
         value: start(op.value),
         versions: op.versions.map(stored),
       })),
@@ -98,6 +100,7 @@ export function flawsOfClaims(truth, facts, claims) {
     return flaws.filter((flaw) => !flaw.startsWith('too early: later'));
   }
   const { request } = facts;
+  if (truth.witness) return claimFlaws(truth.witness(request, facts.snap.ring), claims);
   const isDenied = claims.some(({ is }) => DENIALS.includes(is));
   const uncertain = Object.entries(truth.nodes).flatMap(([name, { state, membership, copies }]) =>
     copies[0] && (state === 'down' || membership !== 'member') && !isDenied ? name : [],

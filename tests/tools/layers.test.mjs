@@ -2,7 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  writeFileSync,
+} from 'node:fs';
 import { rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
@@ -67,7 +74,7 @@ test('every folder of the page has a place in the layers', () => {
     posix.dirname(path.replaceAll('\\', '/')),
   );
   const isKnown = (folder) =>
-    FOLDERS.includes(folder) || /^(\.|features(\/[^/]+)?|shell\/navigation)$/.test(folder);
+    FOLDERS.includes(folder) || /^(\.|ports|features(\/[^/]+)?|shell\/navigation)$/.test(folder);
   assert.deepEqual(
     folders.filter((folder) => !isKnown(folder)),
     [],
@@ -95,4 +102,38 @@ test('every planted upward or cross-feature import is rejected', (t) => {
     planted.filter((_, i) => !stdout.includes(`planted-${i}.ts`)),
     [],
   );
+});
+
+/** They use a ring only through `RingPort`. */
+const SCREENS = /^(features\/(whiteboard|shop|gossip)|ui\/(key-form|shop|ring)|narrator|account)\//;
+/** These parts exist only in the simulator, whose runs they replay or look ahead in. */
+const OF_SIMULATOR =
+  /^(features\/shop\/(demonstration|mode|questions|scenes)|ui\/shop\/(offers|still)|narrator\/cart-(gossip|outlook)|account\/why)\.ts$/;
+const ENGINE_USES = [
+  /from '[./]+\/(live|ports|engine\/peer)\//,
+  /from '[./]+\/(engine\/(client|world)|state\/(session|playback|actions))'/,
+  /from '[./]+\/pkg\/dynamo_/,
+  /Pick<App, [^>]*'(session|playback|actions)'|: App\b/,
+  /\.live\b|\bis(Live|Real|Simulated)\b|instanceof \w+Port\b/,
+];
+const engineUseIn = (code) => ENGINE_USES.map((use) => use.exec(code)?.[0]).find(Boolean);
+
+test('no screen imports an engine, or asks which one it has', () => {
+  const files = readdirSync(inRoot('www/src'), { recursive: true })
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => SCREENS.test(path) && !OF_SIMULATOR.test(path))
+    .filter((path) => /(?<!\.test|test-support)\.ts$/.test(path));
+  assert.ok(files.length > 100);
+  const uses = files.flatMap((path) => {
+    const use = engineUseIn(readFileSync(inRoot(`www/src/${path}`), 'utf8'));
+    return use ? `${path}: ${use}` : [];
+  });
+  assert.deepEqual(uses, []);
+  for (const planted of [
+    "import { RealPort } from '../../ports/real/port';",
+    "import type { LiveRing } from '../../live/ring';",
+    "type Deps = Pick<App, 'run' | 'session'>;",
+    'const word = run.snap.live ? killed : down;',
+  ])
+    assert.ok(engineUseIn(planted), planted);
 });

@@ -88,7 +88,7 @@ test('on workerd and workers, a kill ends the replay, and the arrows show their 
     await expect(live.main).toHaveText('Add milk', SLOW);
     await live.main.click();
     await expect(live.ann).toContainText('Saving…', SLOW);
-    await expect(live.caption).toContainText('contacts the replicas', SLOW);
+    await expect(live.caption).toContainText('coordinates Ann’s write', SLOW);
     await expect(live.pace).toHaveText('A recording');
     const [coordinator = ''] = (await live.caption.innerText()).split(/\s/);
     await live.choose(coordinator, `Kill ${coordinator}`);

@@ -1,6 +1,7 @@
 /** Checks the claims about what a client has heard, and what it should do. */
 
 import type { OpView } from '../engine/types';
+import type { Named } from '../state/clients';
 import {
   type Check,
   type Checks,
@@ -9,7 +10,6 @@ import {
   type Reading,
 } from './oracle-reading.test-support';
 import { descends, type Nodes, same, type Witness } from './oracle-witness.test-support';
-import type { Named } from './outcome';
 import type { REQUEST_WORDS } from './words-requests';
 
 const endOf = ({ started_ms, latency_ms = 0 }: OpView): number => started_ms + latency_ms;

@@ -40,7 +40,7 @@ export const descends = (newer: Version, older: Version): boolean =>
 
 export function copiesIn(nodes: Nodes, key: string): Copy[] {
   return Object.entries(nodes).flatMap(([node, { keys, hints }]) => [
-    ...(keys[key] ? [{ node, owner: '', versions: keys[key] }] : []),
+    ...(Object.hasOwn(keys, key) ? [{ node, owner: '', versions: keys[key] ?? [] }] : []),
     ...hints.flatMap((hint) =>
       hint.key === key ? { node, owner: hint.for, versions: hint.versions } : [],
     ),
@@ -237,7 +237,7 @@ export class Witness {
 
   /** Whether a node stores these versions for itself, or what has superseded them. */
   hasAll(nodes: Nodes, name: string, versions: readonly Version[]): boolean {
-    const stored = nodes[name]?.keys[this.key];
+    const stored = new Map(Object.entries(nodes[name]?.keys ?? {})).get(this.key);
     // It may have collected a tombstone.
     if (!stored) return this.newest.every(({ deleted }) => deleted);
     return versions.every((old) => stored.some((one) => descends(one, old)));

@@ -2,10 +2,10 @@
 
 import { plural } from '../../shared/prose.ts';
 import type { Version } from '../engine/types';
+import { clientOf, type Named, requestText, subjectOf } from '../state/clients';
 import type { FaultKind } from '../state/faults';
 import { markNode, nodeList, withVerb } from '../state/node-marks';
 import { duration, reasonOf } from '../state/text';
-import { clientOf, type Named, requestText, subjectOf } from './outcome';
 import { absenceText, type Hit, hitText, mentionText, type Terms } from './phrases';
 import type { Absent } from './reach';
 

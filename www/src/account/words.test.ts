@@ -1,9 +1,9 @@
 /** The forms of the claims that tests/screen/transcript.txt does not show. */
 
 import { expect, test } from 'vitest';
+import { requestText, subjectOf } from '../state/clients';
 import { plainText } from '../state/node-marks';
 import { wordsOf } from './claims';
-import { requestText, subjectOf } from './outcome';
 import { mechanismTexts } from './recovery';
 
 const TERMS = { key: 'the cart', quoted: (value) => `“${value}”` };

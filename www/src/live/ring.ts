@@ -9,7 +9,6 @@ import { peerModule } from '../engine/peer/module';
 import { inWords } from '../engine/peer/refused';
 import { Reports } from '../engine/peer/reports';
 import type {
-  Departure,
   FaultChange,
   FaultHistory,
   KeyReport,
@@ -118,8 +117,6 @@ export class LiveRing extends Emitter<'reported'> {
   subject: Subject = { kind: 'latest' };
   /** The R and W that the visitor has chosen for Ann's and Bob's requests. */
   quorums: { r?: number; w?: number } = {};
-  /** Whether the picture has the nodes' gossip exchanges, and a node's heartbeats. */
-  drawsGossip = false;
   /** Whether the start is over: the members have reported, and have found each other. */
   isSettled = false;
   /** Why there is no ring to show. */
@@ -184,16 +181,6 @@ export class LiveRing extends Emitter<'reported'> {
     return this.faults.fault_ms;
   }
 
-  /** When a node was last seen with a lost disk. */
-  get diskLostAt(): number {
-    return this.reports?.observer.diskLostAt() ?? 0;
-  }
-
-  /** The member that left last. */
-  get departure(): Departure | undefined {
-    return this.faults.departure;
-  }
-
   get key(): string {
     return this.#key;
   }
@@ -205,6 +192,11 @@ export class LiveRing extends Emitter<'reported'> {
 
   get isShop(): boolean {
     return this.subject.kind === 'shop';
+  }
+
+  /** Whether the whiteboard is open. The shop and a class have screens of their own. */
+  get hasBoard(): boolean {
+    return !this.isShop && (this.visit.kind === 'own' || !this.visit.isClass);
   }
 
   /** Whether the picture tells the story of Ann's cart, as the first minute does. */
@@ -361,7 +353,7 @@ export class LiveRing extends Emitter<'reported'> {
       isPaused: () => !this.isSettled && (this.local?.areStarting ?? false),
       onReport: (node, report, roundTripMs) => {
         this.transports.onReport(node, report);
-        if (this.drawsGossip && this.exchanges.onReport(node, report)) this.#updateSoon();
+        if (this.hasBoard && this.exchanges.onReport(node, report)) this.#updateSoon();
         // The way to another machine says nothing about this one.
         if (this.reports?.isMetered || this.shoppers.isFilling || !this.isSettled) return;
         this.shoppers.throttle.onRoundTrip(roundTripMs);

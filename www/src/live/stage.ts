@@ -2,33 +2,32 @@
 
 import type { Reports } from '../engine/peer/reports';
 import type { ShownKey, Snapshot } from '../engine/protocol';
-import type { KeyCopies, KeyReport, Ring, RunAction, Version } from '../engine/types';
+import type { KeyCopies, KeyReport, PageLosses, Ring, RunAction, Version } from '../engine/types';
 import type { RingClass } from '../state/classroom';
 import { CART } from '../state/content/scenarios';
 import type { RunStore } from '../state/run-store';
 import { isSame } from '../state/same';
 import { SHOP } from '../state/shop/scenario';
-import type { Client } from './acting/client';
-import type { HeldRequest } from './acting/held-request';
 import type { Shoppers } from './acting/shoppers';
+import { boardRequests, type RequestSources } from './board-requests';
+import { withWatchedKeys } from './board-snapshot';
 import { isCartKey } from './observing/carts';
+import type { Deliveries } from './observing/deliveries';
 import type { LiveDetection } from './observing/detection';
 import type { Follower } from './observing/follower';
 import { formerMembersOf } from './observing/members';
 import type { ObservedRing } from './observing/observed-ring';
 import { Picture, type Sources } from './observing/picture';
-import type { Replay } from './observing/replay';
 import type { Sample } from './observing/sample';
 import { Tints } from './observing/tints';
 import type { ZoneOrder } from './observing/zone-order';
 
-interface StagedRing extends ObservedRing {
+interface StagedRing extends ObservedRing, RequestSources {
   readonly run: RunStore;
-  readonly replay: Replay;
-  readonly holding: HeldRequest | undefined;
+  readonly deliveries: Deliveries;
+  readonly losses: PageLosses;
   readonly sample: Sample;
   readonly follower: Follower;
-  readonly client: Client;
   readonly shoppers: Shoppers;
   readonly room: RingClass | null;
   readonly zones: ZoneOrder;
@@ -36,6 +35,7 @@ interface StagedRing extends ObservedRing {
   readonly key: string;
   readonly quorums: Partial<Pick<Ring, 'r' | 'w'>>;
   readonly isShop: boolean;
+  readonly hasBoard: boolean;
   readonly detection: LiveDetection;
 }
 
@@ -46,6 +46,8 @@ const NO_REPLAY: Sources['replay'] = {
 };
 
 export class Stage {
+  /** The whiteboard's keys, as far as the picture has shown their changes. */
+  views = new Map<string, ShownKey>();
   readonly #tints = new Tints();
   #picture: Picture | null = null;
 
@@ -65,16 +67,6 @@ export class Stage {
     return replay.isPlaying && key !== '' && this.#showsReplay(key);
   }
 
-  /** Describes a key that the nodes report on, as far as the picture has shown its changes. */
-  describe(key: string): { view: ShownKey; dots: KeyCopies['dots'] } | undefined {
-    const { reports, run, holding } = this.live;
-    if (!reports || !run.snap) return undefined;
-    const { ring } = run.snap;
-    const copies = this.#copies(reports, key, !holding);
-    const view = this.#picture?.keyView(ring, { key, copies, placement: this.#placement(key) });
-    return view ? { view, dots: copies.dots } : undefined;
-  }
-
   /** Moves the messages in flight. Returns whether there are any. The shop draws none. */
   advance(realNow: number): boolean {
     const { replay, holding, run, isShop } = this.live;
@@ -91,7 +83,8 @@ export class Stage {
     const sources = this.#sources(reports, ring);
     const { key, mask } = sources;
     this.#picture = new Picture(sources);
-    const snap = { ...this.#picture.snapshot(), ...(isShop && this.#shop(reports)) };
+    let snap = { ...this.#picture.snapshot(), ...(isShop && this.#shop(reports)) };
+    if (this.live.hasBoard && !follower.story) snap = this.#withBoard(reports, this.#picture, snap);
     // During a partition, who suspects one of the running nodes is no news.
     const isFalseAlarm =
       snap.news?.kind === 'failure' && sources.members[snap.news.about]?.state === 'up';
@@ -113,6 +106,7 @@ export class Stage {
     this.advance(performance.now());
     if (isSame(run.snap, snap)) return;
     run.spots.clear();
+    run.marks = [];
     run.takeSnapshot(snap);
   }
 
@@ -168,6 +162,26 @@ export class Stage {
       zones: this.live.zones.names,
       hasShoppers: shoppers.areRunning,
       mask: (text) => room?.mask?.(text) ?? text,
+    };
+  }
+
+  #withBoard(reports: Reports, picture: Picture, snap: Snapshot): Snapshot {
+    const { members, deliveries, holding, situation, losses } = this.live;
+    const dots = { ...snap.dots };
+    const views = [...new Set([this.live.key, ...reports.furtherKeys])].flatMap((key) => {
+      const copies = this.#copies(reports, key, !holding);
+      Object.assign(dots, copies.dots);
+      return picture.keyView(snap.ring, { key, copies, placement: this.#placement(key) }) ?? [];
+    });
+    this.views = new Map(views.map((view) => [view.key, view]));
+    const ops = boardRequests(this.live, snap.ops);
+    const { shown_until_ms = 0 } = ops[0] ?? {};
+    return {
+      ...withWatchedKeys(snap, { reports, members, deliveries, views }),
+      ops,
+      dots,
+      now: Math.max(snap.now, Number.isFinite(shown_until_ms) ? shown_until_ms : 0),
+      health: situation ? { ...situation.report, ...losses } : undefined,
     };
   }
 

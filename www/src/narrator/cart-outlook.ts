@@ -13,8 +13,8 @@ import { nextBeat } from '../state/outlook/play';
 import { Cart } from './cart';
 import { CartGossip, hasTimePassed, type Passage, passageKill } from './cart-gossip';
 import { afterLostDisk, returning, withDetection, withTimeouts } from './detection';
-import { narrate } from './narrator';
 import type { Narration } from './statements';
+import { narrateFirstMinute } from './tour';
 
 /** A passage plays in this many slices, of a second on the screen each. */
 const PASSAGE_SECONDS = 6;
@@ -75,7 +75,7 @@ export class CartOutlook {
 
   narration(snap: Snapshot): Narration {
     const { run } = this.app;
-    const plain = narrate(run, snap, this.current);
+    const plain = narrateFirstMinute(run, snap, this.current);
     const gossip = this.#validLook?.result?.gossip;
     const cart = new Cart(run, snap);
     if (!gossip) {

@@ -6,8 +6,7 @@ import type { OpView } from '../engine/types';
 import { CART } from '../state/content/scenarios';
 import type { RunView } from '../state/run-store';
 import { Cart } from './cart';
-import { workOf } from './narrator';
-import { requestOf } from './narrator-live';
+import { workOf } from './key-state';
 
 const version = (value: string, id = value) => ({ id, value, clock: {} });
 const DELETED = { id: 'tombstone', deleted: true, clock: { A: 9 } };
@@ -39,10 +38,17 @@ function cartWith(ops: OpView[], alive: object[] = [], more: object = {}) {
     ops,
     now: 50,
     faults: [],
-    ring: { n: 2, r: 1, w: 2 },
+    actions: [],
+    ring: { n: 2, r: 1, w: 2, nodes: [...'ABC'].map((name) => ({ name })) },
     state: { nodes, ops: {} },
-    key: { key: CART, alive, holders: [], ...more },
-    ...('faults' in more && more),
+    key: {
+      key: CART,
+      alive,
+      holders: [],
+      walk: [0, 1].map((node) => ({ node, place: node + 1 })),
+      ...more,
+    },
+    ...(('faults' in more || 'actions' in more) && more),
   };
   return new Cart(run as unknown as RunView, snap as unknown as Snapshot);
 }
@@ -110,16 +116,19 @@ test('a full cart gets numbered items that it does not have yet', () => {
 test.each([
   [
     { kind: 'get', via: 'A' },
-    { is: 'coordinating', node: 'A', need: 1 },
+    { stage: 'sent', node: 'A', need: 1 },
   ],
   [
     { via: 'C', coordinator: 'A' },
-    { is: 'coordinating', node: 'A', need: 2 },
+    { stage: 'coordinating', node: 'A', need: 2 },
   ],
-  [{ via: 'A', need: 3 }, { need: 3 }],
+  [
+    { via: 'C', need: 3 },
+    { stage: 'forwarding', need: 3 },
+  ],
   [
     { via: 'A', coordinator: 'B' },
-    { is: 'coordinator-down', node: 'B' },
+    { stage: 'stopped', node: 'B' },
   ],
   [{ via: 'A', outcome: 'ok', answers: [{}] }, { is: 'replicating' }],
   [{ via: 'A', outcome: 'ok', answers: [{}, {}] }, {}],
@@ -131,32 +140,13 @@ test.each([
 });
 
 test.each([
-  ['kill', 'A', 2, 'coordinator-restarted'],
-  ['erase', 'A', 2, 'coordinator-restarted'],
+  ['kill', 'A', 2, 'restarted'],
+  ['erase', 'A', 2, 'restarted'],
   ['kill', 'A', 0, 'coordinating'],
   ['kill', 'C', 2, 'coordinating'],
   ['slow', 'A', 2, 'coordinating'],
-])('after a %s of %s at %i ms, a request of 1 ms through A is %s', (kind, node, from_ms, is) => {
-  const pending = op('Ann', 'put', 1, '', { outcome: 'pending', via: 'A' });
-  const faults = [{ kind, nodes: [node], from_ms, to_ms: from_ms + 0.5 }];
-  expect(workOf(cartWith([pending], [], { faults }))).toMatchObject({ is, node: 'A' });
+])('after a %s of %s at %i ms, a request of 1 ms through A is %s', (kind, node, from_ms, stage) => {
+  const pending = op('Ann', 'put', 1, '', { outcome: 'pending', via: 'A', coordinator: 'A' });
+  const actions = [{ kind, nodes: [node], from_ms, to_ms: from_ms + 0.5 }];
+  expect(workOf(cartWith([pending], [], { actions }))).toMatchObject({ stage, node: 'A' });
 });
-
-test.each([
-  ['get', 0, 'cd', 'c d', true],
-  ['get', 0, 'Ad', 'A d', false],
-  ['get', 1, 'cd', 'c d', false],
-  ['put', 0, 'cd', 'c d', false],
-  ['get', 0, 'c', '', false],
-])(
-  'a %s with %i versions, answered by %s (fallbacks in lower case)',
-  (kind, count, nodes, quorum, missed) => {
-    const answers = [...nodes].map((node) => ({
-      node,
-      stands_in_for: node > 'Z' ? 'B' : undefined,
-    }));
-    const versions = Array(count).fill(version('a'));
-    const statement = requestOf(op('Ann', kind, 1, '', { need: 2, answers, versions }));
-    expect([statement.quorum.join(' '), statement.missedReplicas]).toEqual([quorum, missed]);
-  },
-);

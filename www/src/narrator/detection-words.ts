@@ -2,9 +2,7 @@
 
 import { markNode, nodeList, withVerb } from '../state/node-marks';
 import { duration } from '../state/text';
-import type { HintReason, Route, Statement } from './statements';
-
-type Of<Is extends Statement['is']> = Extract<Statement, { is: Is }>;
+import type { HintReason, Of, Route } from './statements';
 
 const NEXT: Record<Of<'suspected'>['next'], string> = {
   write: ' Can Ann still add to her cart?',
@@ -41,7 +39,7 @@ export function routing({ coordinator, suspected, unsuspected }: Route): string 
 }
 
 export const awaiting = ({ coordinator, unsuspected }: Route): string =>
-  `Ann’s cart is saved, but ${withVerb(unsuspected, 'does', 'do')} not respond. ` +
+  `${withVerb(unsuspected, 'does', 'do')} not respond. ` +
   `After a timeout, ${markNode(coordinator)} turns to a fallback node.`;
 
 /** Says how the coordinator of a finished write knew to use a fallback node. */

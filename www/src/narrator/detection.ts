@@ -13,7 +13,7 @@ import {
   suspectersOf,
 } from '../state/detection';
 import type { Cart } from './cart';
-import type { HintReason, Narration, Route, Statement } from './statements';
+import type { HintReason, Narration, Of, Route, Statement } from './statements';
 
 /** A caption has room for the reasons of this many hints. */
 const REASONS_MAX = 2;
@@ -21,7 +21,9 @@ const REASONS_MAX = 2;
 export function withDetection(narration: Narration, cart: Cart, detection: Detection): Narration {
   if (cart.snap.ring.cuts?.length) return narration;
   const statement = explained(narration.statement, cart, detection);
-  return statement ? { ...narration, statement } : narration;
+  return statement
+    ? { ...narration, statement: { ...statement, subject: cart.subject } }
+    : narration;
 }
 
 function explained(statement: Statement, cart: Cart, detection: Detection): Statement | undefined {
@@ -31,7 +33,10 @@ function explained(statement: Statement, cart: Cart, detection: Detection): Stat
     case 'stored':
     case 'placement':
       return noticing(statement, cart, detection);
-    case 'coordinating':
+    case 'pending':
+      return statement.stage === 'coordinating'
+        ? { ...statement, route: routeOf(cart, detection) }
+        : undefined;
     case 'replicating':
       return { ...statement, route: routeOf(cart, detection) };
     case 'enough-replicas':
@@ -50,7 +55,7 @@ function explained(statement: Statement, cart: Cart, detection: Detection): Stat
   }
 }
 
-type Untouched = Extract<Statement, { is: 'killed' | 'replicas-down' | 'stored' | 'placement' }>;
+type Untouched = Of<'killed' | 'replicas-down' | 'stored' | 'placement'>;
 
 /** Tells how the others notice a failure, until Ann makes her next request. */
 function noticing(statement: Untouched, cart: Cart, detection: Detection): Statement | undefined {
@@ -65,7 +70,7 @@ function noticing(statement: Untouched, cart: Cart, detection: Detection): State
   const node = followed.name;
   if (!isSuspectedByAll(followed)) {
     const { runtime, hasLostDisk } = statement.is === 'killed' ? statement : {};
-    // Simulated time stands still by now, so only real nodes are still gossiping.
+    // The first minute's time stands still by now, so only nodes that report are still gossiping.
     return silent && cart.snap.unreported
       ? { is: 'gossiping', node, runtime, hasLostDisk }
       : undefined;
@@ -94,13 +99,10 @@ export function afterLostDisk(cart: Cart, detection: Detection): Statement | und
   return { ...suspicionOf(followed, limit_ms), hasLostDisk: true, next: 'nothing' };
 }
 
-/** Returns the page's own write, if the picture shows it and no fault has followed its start. */
-function latestWrite(cart: Cart): OpView | undefined {
-  const [shown] = cart.shown;
-  const [sent] = cart.sent;
-  const isSame = shown?.kind === 'put' && sent?.kind === 'put' && shown.client === sent.client;
-  return isSame && sent.via === shown.coordinator && sent.started_ms >= cart.faultAt
-    ? sent
+/** Returns the latest write, if its client has contacted its coordinator, and no fault has followed. */
+function latestWrite({ shown: [op], faultAt }: Cart): OpView | undefined {
+  return op?.kind === 'put' && op.via === op.coordinator && op.started_ms >= faultAt
+    ? op
     : undefined;
 }
 
@@ -118,7 +120,9 @@ function routeOf(cart: Cart, detection: Detection): Route | undefined {
     const opinion = opinionIn(detection, coordinator, name);
     const since_ms = opinion?.suspicion?.at_ms ?? Infinity;
     if (since_ms <= write.started_ms) route.suspected.push(name);
-    else if (opinion && recorded_ms >= write.started_ms) route.unsuspected.push(name);
+    // A suspicion that has ended no longer says when it began.
+    else if (opinion && !opinion.trust && recorded_ms >= write.started_ms)
+      route.unsuspected.push(name);
     else return undefined;
   }
   return down.length > 0 ? route : undefined;

@@ -12,7 +12,7 @@ export interface Disturbed {
 
 /** Returns the latest request, if it needs an account. */
 export function disturbedRequest(cart: Cart): Disturbed | undefined {
-  const [request] = cart.sent;
+  const [request] = cart.shown;
   if (!request) return undefined;
   const isSinceFault = request.started_ms >= cart.faultAt;
   // What has become of a write that timed out stays the question until the next request.
@@ -20,9 +20,7 @@ export function disturbedRequest(cart: Cart): Disturbed | undefined {
   const isRevealing =
     request.kind === 'get' && (request.stale || isUnconfirmedWrite(cart.lastWrite));
   if (isSinceFault && (request.outcome !== 'ok' || isRevealing)) return { request };
-  const { actions, now, ring, unreported } = cart.snap;
-  // Real faults are dated by their reports, so only a held ring knows that one has hit a request.
-  if (unreported) return undefined;
+  const { actions, now, ring } = cart.snap;
   const lasting = actions.filter(
     ({ fault, from_ms, to_ms = Infinity }) => fault && from_ms > request.started_ms && to_ms > now,
   );

@@ -7,9 +7,9 @@ import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import { FAULTS } from '../state/faults';
 import { openApp } from '../state/test-engine';
 import { CartOutlook } from './cart-outlook';
-import { narrate } from './narrator';
 import { sentenceOf } from './sentences';
 import { commandsOf } from './statements';
+import { narrateFirstMinute } from './tour';
 
 const NODES = [...'ABCDEF'];
 /** A link takes 40 to 50 ms, so these are during the stores and during their acknowledgements. */
@@ -22,7 +22,7 @@ test.each([0, 2, 4])(
   async (presses) => {
     const { run, ui, actions, session, playback } = await openApp();
     const ahead = new CartOutlook({ run, session });
-    const told = () => narrate(run, run.snap, ahead.current);
+    const told = () => narrateFirstMinute(run, run.snap, ahead.current);
     const press = () => actions.actAtOnce(commandsOf(told().action));
     const settle = async () => {
       for (let beat = await ahead.nextBeat(); beat; beat = await ahead.nextBeat())
@@ -77,7 +77,7 @@ test.each([0, 2, 4])(
 test('after a kill of B while its copy travels, the first minute rests only once D has the hint', async () => {
   const { run, ui, actions, session, playback } = await openApp();
   const ahead = new CartOutlook({ run, session });
-  const told = () => narrate(run, run.snap, ahead.current);
+  const told = () => narrateFirstMinute(run, run.snap, ahead.current);
   await actions.load(FIRST_MINUTE);
   ui.select({ tab: 'key', key: CART });
   await session.pull();

@@ -1,7 +1,5 @@
 /** The narrator's words that the first screen needs: its sentence, and the main button's labels. */
 
-import { listOf } from '../state/name-lists';
-import { count } from '../state/text';
 import type { Action } from './statements';
 
 export const placementOf = (n: number): string =>
@@ -28,10 +26,8 @@ export function labelOf(action: Action): string {
       const { length } = action.further ?? [];
       return `Restart ${[action.node, 'both'][length] ?? `all ${length + 1}`}`;
     }
-    case 'adopt':
-      return action.nodes[3]
-        ? `Restart ${count(action.nodes.length, 'node')}`
-        : `Restart ${listOf(action.nodes)}`;
+    case 'repair':
+      return action.label;
     default:
       return LABELS[action.do];
   }

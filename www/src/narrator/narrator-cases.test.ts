@@ -11,8 +11,8 @@ import type { RunView } from '../state/run-store';
 import { openApp } from '../state/test-engine';
 import { labelOf } from './first-words';
 import { narrate } from './narrator';
-import { type LiveFacts, narrateLive } from './narrator-live';
 import type { Narration } from './statements';
+import { narrateFirstMinute } from './tour';
 
 const request = (kind: string, client: string, more: object) => (via: string) => ({
   [kind]: { key: CART, via, client, ...more },
@@ -22,6 +22,7 @@ const COMMANDS: Record<string, (node: string) => object> = {
   kill: (node) => ({ crash: { node } }),
   wipe: (node) => ({ crash: { node, disk: 'lose' } }),
   restart: (node) => ({ restart: { node } }),
+  leave: (node) => ({ leave: { node } }),
   pause: (node) => ({ pause: { node } }),
   bob: request('put', 'Bob', { value: 'jam' }),
   ann: request('put', 'Ann', { value: 'tea' }),
@@ -37,7 +38,7 @@ async function runAfter(steps: string, onWork = (_: object) => {}): Promise<RunV
   await actions.load(FIRST_MINUTE);
   ui.select({ tab: 'key', key: CART });
   await session.pull();
-  const told = () => narrate(run, run.snap as Snapshot);
+  const told = () => narrateFirstMinute(run, run.snap as Snapshot);
   const commandsOf = (verb: string, nodes: string): object[] => {
     const { action } = told();
     if (verb === 'button') return action && 'command' in action ? [action.command] : [];
@@ -79,7 +80,7 @@ test.each<[string, object]>([
   ['button bob:B peek:A', { is: 'siblings', count: 2, read: 'nothing', button: 'Read the cart' }],
   ['button other:A', { is: 'stored', bystanders: [], next: 'kill', button: 'Kill C' }],
   ['button kill:DE', { is: 'stored', next: 'kill', button: 'Kill C' }],
-  ['button kill:DEF', { is: 'stored', next: 'nothing', button: 'Restart D' }],
+  ['button kill:DEF', { is: 'stored', next: undefined, button: 'Restart D' }],
   ['button kill:C', { is: 'replicas-down', nodes: ['C'], hasFallback: true, button: 'Add eggs' }],
   [
     'button kill:BC',
@@ -114,7 +115,7 @@ test.each<[string, object]>([
   ['button kill:C button restart:C bob:A', { is: 'unseen', button: 'Read the cart' }],
   [
     'button kill:C button restart:C kill:F',
-    { is: 'stored', bystanders: ['F'], next: 'nothing', button: 'Take the course' },
+    { is: 'stored', bystanders: ['F'], next: undefined, button: 'Take the course' },
   ],
   ['button wipe:C restart:C', { is: 'stale', nodes: ['C'], button: 'Add eggs' }],
   ['button wipe:ABC restart:ABC', { ...IS_LOST, button: 'Add eggs' }],
@@ -190,15 +191,16 @@ test.each<[string, object]>([
   ],
 ])('after %s', async (steps, expected) => {
   const run = await runAfter(steps);
-  expect(flat(narrate(run, run.snap as Snapshot))).toMatchObject(expected);
+  expect(flat(narrateFirstMinute(run, run.snap as Snapshot))).toMatchObject(expected);
 });
 
-const brief = (one: object) => Object.values(one).flat().join(' ');
+const brief = ({ is, stage = is, node, need, n, holder, owner }) =>
+  [stage, node, need, n, holder, owner].filter(Boolean).join(' ');
 
 test.each([
-  ['button', 'coordinating A put 2'],
-  ['button read:D', 'coordinating A put 2, coordinating D get 2'],
-  ['button button button restart:C', 'coordinating A put 2, replicating A 3, handoff D C'],
+  ['button', 'coordinating A 2'],
+  ['button read:D', 'coordinating A 2, coordinating D 2'],
+  ['button button button restart:C', 'coordinating A 2, replicating A 3, handoff D C'],
 ])('during %s', async (steps, expected) => {
   const told = new Set<string>();
   await runAfter(steps, (statement) => told.add(brief(statement)));
@@ -236,7 +238,7 @@ test.each([
   ['button kill:BCD cut:AE', 'partition → add A milk, eggs ann-1'],
 ])('after %s, the statement and the command are: %s', async (steps, expected) => {
   const run = await runAfter(steps);
-  const { statement, action } = narrate(run, run.snap as Snapshot);
+  const { statement, action } = narrateFirstMinute(run, run.snap as Snapshot);
   const { put, get } = (action && 'command' in action ? action.command : {}) as Record<
     string,
     { via: string; value?: string; context?: string }
@@ -249,159 +251,75 @@ test.each([
   expect(words.filter((word) => word !== undefined).join(' ')).toBe(expected);
 });
 
-/** What a live page knows besides the run. The key `A` changes node A, and `BC` both B and C. */
-type Changes = Record<string, unknown> & { ring?: object; live?: object };
-
 const runs = new Map<string, RunView>();
 
-/** Narrates a simulated run as if it were live. `op: true` stands for its latest request. */
-async function liveNarration(steps: string, { ring, live, op, news, ...changes }: Changes) {
-  const run = runs.get(steps) ?? (await runAfter(steps));
-  runs.set(steps, run);
-  const own = run.snap as Snapshot;
+/**
+ * Narrates a simulated run as if its nodes reported. The key `BC` changes what B and C report, and
+ * `null` makes them silent. Any other key changes the snapshot.
+ */
+async function reportedNarration(steps: string, { status, isOn = true, ...changes }) {
+  const own = runs.get(steps) ?? (await runAfter(steps));
+  runs.set(steps, own);
+  const nodes = Object.entries(own.snap.state.nodes).flatMap(([name, node]) => {
+    const [, change] = Object.entries(changes).find(([key]) => key.includes(name)) ?? [];
+    return change === null ? [] : [[name, { ...node, runtime: 'worker', ...change }]];
+  });
   const snap = {
-    ...own,
-    actions: [],
-    ring: { ...own.ring, ...ring },
-    live: { unreported: [], isHandedOff: Boolean(own.state.counters.hints_delivered), ...live },
-  };
-  const nodes = [...((changes.members as string) ?? 'ABCDEF')].map((name) => ({
-    name,
-    state: own.state.nodes[name]?.state === 'crashed' ? 'killed' : 'up',
-    runtime: 'worker',
-    membership: 'member',
-    acceptsFaults: true,
-    isLinked: true,
-    hasLostDisk: false,
-    ...(Object.entries(changes).find(
-      ([key]) => /^[A-G]+$/.test(key) && key.includes(name),
-    )?.[1] as object),
-  }));
-  const usual = { isSettled: true, server: '', suspended: [], leavers: [], diskLostAt: 0 };
-  const focus = { op: op && own.ops[0], news };
-  const lost = own.health?.lost;
-  const facts = {
-    ...usual,
-    lost,
-    allFailed: [],
-    nodes,
-    requests: own.ops,
-    key: CART,
-    focus,
+    ...own.snap,
+    unreported: [],
+    state: { nodes: Object.fromEntries(nodes) },
     ...changes,
   };
-  return flat(
-    narrateLive(
-      Object.create(run, { snap: { value: snap }, versioning: { value: 'dotted' } }),
-      facts as unknown as LiveFacts,
-    ),
-  );
+  const run = Object.create(own, { snap: { value: snap }, settings: { value: own.settings } });
+  const ui = { selection: { key: snap.key?.key } };
+  const port = { run, ui, status, receipts: snap.ops, watched: [], viewOf: () => own.snap.key };
+  return flat(narrate(port, { isOn }));
 }
 
-const SILENT = { state: 'unknown' };
-const CLOSED = { ...SILENT, isAbandoned: true };
-const SERVER = { server: 'ws://a' };
-const REFUSAL = { refusal: { address: 'ws://a', reason: 'no' } };
-const JOINING = { membership: 'joining' };
-const LEAVERS = { leavers: [...'GH'].map((name) => ({ name, isTransferring: name === 'G' })) };
 const STORED = { is: 'stored', button: 'Kill C' };
 const LOST = 'button wipe:ABC restart:ABC';
-const HANDED_OFF = 'button button button restart:C';
-const join = (uninformed: number[], updated_ms = 0) => ({
-  news: { kind: 'join', about: 1, uninformed, updated_ms },
+const REFUSES = { refusesFaults: true };
+const UNLINKED = { isUnlinked: true };
+const closed = (since_ms?: number) => ({
+  status: { statement: { is: 'unknown' }, remedy: { label: 'Restart F' }, since_ms },
 });
-const awaited = (acceptsFaults: boolean) => ({ awaitedLeaver: { name: 'G', acceptsFaults } });
-const left = (at: number) => ({ departure: { node: 'G', at } });
 
-test.each<[string, Changes, object]>([
+test.each<[string, object, object]>([
   ['button', {}, STORED],
-  ['button', { isSettled: false, isOwnRing: true }, { is: 'starting' }],
-  ['button', { isSettled: false, isOwnRing: true, allFailed: ['A'] }, { is: 'not-started' }],
-  ['button', { isOwnRing: true, allFailed: ['A'] }, STORED],
-  ['button', { isSettled: false, ...SERVER }, { is: 'connecting' }],
-  ['button', { isSettled: false, needsFounding: true, ...SERVER }, { is: 'not-founded' }],
-  ['button', { ABCDEF: JOINING, needsFounding: true, ...SERVER }, { is: 'not-founded' }],
-  ['button', { isSettled: false, ownNode: { name: 'G' } }, { is: 'own-node', state: 'waiting' }],
-  ['button', { ABCDEF: SILENT, ...SERVER }, { is: 'disconnected' }],
-  ['button', { ABCDEF: SILENT }, { is: 'unknown', nodes: ['A', 'B', 'C'] }],
-  ['button', { ABCDEF: SILENT, ...SERVER, ...REFUSAL }, { is: 'refused', reason: 'no' }],
-  ['button', { F: SILENT, ...SERVER, ...REFUSAL }, STORED],
-  ['button', { ABCDEF: SILENT, suspended: ['A'] }, { is: 'suspended', button: undefined }],
+  ['button', { isOn: false }, { is: 'saved', button: 'Kill C' }],
+  ['button', closed(), { is: 'unknown', button: 'Restart F' }],
+  ['button', closed(1e6), { is: 'unknown', button: 'Restart F' }],
+  ['button', closed(0), { is: 'stored', button: 'Restart F' }],
   [
     'button',
-    { ABCDEF: SILENT, suspended: ['A'], refusal: { address: 'channel:/1', reason: 'too old' } },
-    { is: 'refused', reason: 'too old' },
+    { status: { statement: { is: 'forming' }, isPassing: true, since_ms: 0 } },
+    { is: 'stored', button: undefined },
   ],
-  ['button', { A: SILENT, suspended: ['A'] }, { is: 'suspended', button: 'Kill C' }],
-  ['button', { F: SILENT, suspended: ['F'] }, STORED],
-  ['button kill:ABCD', { E: SILENT, ring: { w: 3 } }, { is: 'unknown', nodes: ['E'] }],
-  ['button cut:AB', { C: SILENT }, { is: 'partition' }],
-  ['button', { EF: { isAbandoned: true } }, { is: 'unknown', nodes: ['E', 'F'] }],
-  ['button', { F: CLOSED, ABCDE: { suspects: ['F'] } }, { is: 'unknown', areSuspected: true }],
-  ['button', { F: CLOSED, ABCD: { suspects: ['F'] } }, { is: 'unknown', areSuspected: false }],
-  ['button', { ownNode: { name: 'G' } }, { is: 'own-node', state: 'joining' }],
-  ['button', { ownNode: { name: 'G', isLeaving: true } }, { is: 'own-node', state: 'leaving' }],
-  ['button', { ownNode: { name: 'F' } }, STORED],
-  ['button', awaited(true), { is: 'removal-waits', button: 'Restart G' }],
-  ['button', awaited(false), STORED],
-  ['button cut:AB', awaited(true), { is: 'partition' }],
-  ['button', { ABCDEF: JOINING }, { is: 'no-ring', button: undefined }],
-  ['button cut:AB', { ABCDEF: JOINING }, { is: 'no-ring', button: 'Heal the network' }],
-  [
-    'button kill:BC',
-    { ADEF: JOINING, B: { acceptsFaults: false } },
-    { is: 'no-ring', button: 'Restart C' },
-  ],
-  ['button kill:ABCDEF', { members: 'A' }, { is: 'too-few-running' }],
-  ['button', { members: 'AB', ring: { r: 3 } }, { is: 'too-small', button: 'Add a node' }],
-  ['button', { members: 'A', isAdding: true }, { is: 'too-small', button: undefined }],
-  ['button', { members: 'AB', ring: { homes_min: 2 } }, { is: 'stored' }],
-  ['button', { ring: { homes_min: 1 } }, { is: 'forming' }],
-  ['button kill:C', { ring: { homes_min: 1 } }, { is: 'killed', node: 'C', runtime: 'worker' }],
-  ['button cut:AB', { ring: { homes_min: 1 } }, { is: 'partition' }],
-  ['button', { key: 'other' }, { is: 'other-key', button: 'Show Ann’s cart' }],
-  ['button', { key: '' }, { is: 'all-keys' }],
-  ['button cut:AB', { key: '' }, { is: 'partition', button: 'Heal the network' }],
-  ['button', { key: 'other', op: true }, { is: 'request', client: 'Ann' }],
-  ['button', { sending: { client: 'Ann', via: 'B' } }, { is: 'sending', client: 'Ann', via: 'B' }],
-  ['button', { isShowingRequest: true }, { is: 'request', button: undefined }],
-  ['other:A', { isShowingRequest: true }, { is: 'placement' }],
-  ['button', { op: true }, STORED],
-  ['button read:A', { op: true }, { is: 'request', kind: 'get' }],
-  ['button bob:B', { op: true }, { is: 'request', client: 'Bob' }],
-  ['button bob:B button', { op: true }, { is: 'siblings' }],
-  ['button bob:B peek:A', { op: true }, { is: 'request', client: 'Bob', kind: 'get' }],
-  ['button', { isAdding: true }, { is: 'joining' }],
-  ['button', join([]), { is: 'joined', node: 'B', isKnownToAll: true }],
-  ['button', join([0]), { is: 'joined', isKnownToAll: false }],
-  ['button', { news: { kind: 'leave', about: 1 } }, STORED],
-  ['button', left(1e6), { is: 'left', node: 'G' }],
-  ['button', { ...left(1e6), ...LEAVERS }, { is: 'leaving', nodes: ['G'] }],
-  ['button', { ...left(1e6), ...join([], 2e6) }, { is: 'joined' }],
-  ['button bob:B', { ...left(1), ...LEAVERS }, { is: 'siblings' }],
-  ['button kill:ABCDE', LEAVERS, { is: 'leaving' }],
-  ['button', { C: { acceptsFaults: false } }, { is: 'stored', button: 'Kill B' }],
-  ['button', { ABCDEF: { acceptsFaults: false } }, { next: 'refused', button: 'Add eggs' }],
-  ['button kill:C', { ABDEF: { isLinked: false } }, { is: 'killed', button: 'Restart C' }],
-  ['button kill:C', { ABDE: JOINING, F: { isLinked: false } }, { button: 'Restart C' }],
-  ['button wipe:C', { C: { hasLostDisk: true } }, { is: 'killed', hasLostDisk: true }],
-  ['button kill:C button', { B: { acceptsFaults: false } }, { button: 'Kill A too' }],
-  ['button kill:C button', { AB: { acceptsFaults: false } }, { button: 'Restart C' }],
-  ['button kill:C button', { ADEF: { isLinked: false } }, { button: 'Restart C' }],
-  ['button kill:BC button', { B: { acceptsFaults: false } }, { is: 'sloppy', button: 'Restart C' }],
-  ['button kill:BC', {}, { is: 'replicas-down' }],
+  ['button', { F: null }, STORED],
+  ['button', { A: null }, { is: 'saved' }],
+  ['button', { leavers: ['G'] }, { is: 'saved' }],
+  ['button', { key: null }, { is: 'saved', button: 'Show Ann’s cart' }],
+  ['button cut:AB', { key: null }, { is: 'partition', button: 'Heal the network' }],
+  ['button leave:F', {}, { is: 'leave', node: 'F' }],
+  ['button leave:F cut:AB', { isOn: false }, { is: 'partition', to: [...'CDE'] }],
+  ['button', { C: REFUSES }, { is: 'stored', button: 'Kill B' }],
+  ['button', { ABCDEF: REFUSES }, { next: 'refused', button: 'Add eggs' }],
+  ['button kill:C', { ABDEF: UNLINKED }, { is: 'killed', button: 'Restart C' }],
+  ['button kill:C', { ABDE: { isJoining: true }, F: UNLINKED }, { button: 'Restart C' }],
+  ['button kill:C button', { B: REFUSES }, { button: 'Kill A too' }],
+  ['button kill:C button', { AB: REFUSES }, { button: 'Restart C' }],
+  ['button kill:C button', { ADEF: UNLINKED }, { button: 'Restart C' }],
+  ['button kill:BC button', { B: REFUSES }, { is: 'sloppy', button: 'Restart C' }],
   ['button wipe:C restart:C', { C: { isRefilling: true } }, { is: 'refilling', nodes: ['C'] }],
-  ['button wipe:C restart:C', {}, { is: 'stale' }],
-  [LOST, { diskLostAt: 1e6 }, IS_LOST],
-  [LOST, {}, { is: 'empty' }],
-  [LOST, { diskLostAt: 1e6, ...LEAVERS }, { is: 'leaving' }],
-  [LOST, { diskLostAt: 1e6, live: { unreported: [0] } }, { is: 'placement' }],
-  [LOST, { diskLostAt: 1e6, F: { state: 'killed' } }, { is: 'empty' }],
-  [LOST, { diskLostAt: 1e6, F: { state: 'killed', hasLostDisk: true } }, IS_LOST],
-  [HANDED_OFF, {}, { is: 'handed-off', button: 'Add a node' }],
+  [LOST, {}, IS_LOST],
+  [LOST, { unreported: ['F'] }, { is: 'empty' }],
   // Another tab may have deleted the key, so only the health check may call a write lost.
-  [LOST, { diskLostAt: 1e6, lost: [] }, says(/succeeded\. No node stores it any more\.$/)],
-  [HANDED_OFF, { members: 'ABCDEFG' }, { is: 'handed-off', button: 'Add jam' }],
-])('live, after %s, with %j', async (steps, changes, expected) => {
-  expect(await liveNarration(steps, changes)).toMatchObject(expected);
+  [
+    LOST,
+    { health: { lost: [], discarded: [] } },
+    says(/succeeded\. No node stores it any more\.$/),
+  ],
+  ['button button button restart:C', {}, { is: 'handed-off', button: 'Add a node' }],
+])('with reports, after %s, with %j', async (steps, changes, expected) => {
+  expect(await reportedNarration(steps, changes)).toMatchObject(expected);
 });

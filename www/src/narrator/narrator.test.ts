@@ -6,16 +6,16 @@ import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import { listOf } from '../state/name-lists';
 import { openApp } from '../state/test-engine';
 import { labelOf } from './first-words';
-import { narrate } from './narrator';
 import { sentenceOf } from './sentences';
 import { commandsOf } from './statements';
+import { narrateFirstMinute } from './tour';
 
 async function firstMinute(settings = {}) {
   const { run, ui, actions, session, playback } = await openApp();
   await actions.load({ ...FIRST_MINUTE, config: { ...FIRST_MINUTE.config, ...settings } });
   ui.select({ tab: 'key', key: CART });
   await session.pull();
-  const told = () => narrate(run, run.snap as Snapshot);
+  const told = () => narrateFirstMinute(run, run.snap as Snapshot);
   const act = async (command: object, ...further: object[]) => {
     await actions.command(command, further);
     while (told().action?.do === 'continue') {
@@ -138,7 +138,11 @@ test('a long list of names is counted', () => {
 
 test('a repair that came before the hint is not called hinted handoff', () => {
   const repair = { mechanism: 'anti_entropy', from: 'B', to: 'A', wasEmpty: false, at_ms: 1 };
-  expect(sentenceOf({ is: 'handed-off', repaired: { recoveries: [repair], emptied: [] } })).toMatch(
-    /^Anti-entropy updated A from B\. Hinted handoff has ended too: every replica/,
-  );
+  expect(
+    sentenceOf({
+      is: 'handed-off',
+      subject: { key: CART },
+      repaired: { recoveries: [repair], emptied: [] },
+    }),
+  ).toMatch(/^Anti-entropy updated A from B\. Hinted handoff has ended too: every replica/);
 });

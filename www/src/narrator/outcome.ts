@@ -1,7 +1,7 @@
 /** The statement that a request has succeeded. Every screen words it with `successText`. */
 
-import { subjectOf } from '../account/outcome';
 import type { OpView } from '../engine/types';
+import { subjectOf } from '../state/clients';
 import { nodeList } from '../state/node-marks';
 import { quorumText } from '../state/request-names';
 import { duration } from '../state/text';

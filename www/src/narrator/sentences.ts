@@ -4,14 +4,18 @@ import type { Runtime } from '../../shared/observer/protocol';
 import { markedAccountOf } from '../account/account';
 import type { Hint } from '../account/copies';
 import { mechanismTexts } from '../account/recovery';
+import { CART } from '../state/content/scenarios';
 import { markNode, nodeList, plainText, withVerb } from '../state/node-marks';
-import { count, duration, reasonOf, shortened } from '../state/text';
+import { quorumText } from '../state/request-names';
+import { count, reasonOf, shortened } from '../state/text';
+import * as action from './action-words';
 import * as detection from './detection-words';
-import { placementOf } from './first-words';
-import type { RequestStatement, Shortage, Statement } from './statements';
+import type { Of, Shortage, Statement } from './statements';
+import { STEP_WORDS } from './steps';
+
+const ABSENCES = { asleep: 'is asleep', gone: 'has disconnected', silent: 'does not respond' };
 
 const hostOf = (address: string): string => shortened(address.replace(/^\w+:\/\/|\/.*/g, ''));
-const quorumOf = (kind: string, need: number): string => `${kind === 'get' ? 'R' : 'W'} = ${need}`;
 
 const KILLED: Record<Runtime, string> = {
   worker: 'worker was terminated',
@@ -19,26 +23,11 @@ const KILLED: Record<Runtime, string> = {
   'durable-object': 'Durable Object has discarded its memory and links',
 };
 
-function request(one: RequestStatement): string {
-  const { client, kind, key, via, outcome, need, quorum } = one;
-  const who = shortened(client);
-  const verb = { put: 'write', get: 'read', delete: 'delete' }[kind];
-  const what = `${who}’s ${verb} of ${shortened(key)}`;
-  if (outcome === 'pending') {
-    const wait = need ? `, which waits for ${quorumOf(kind, need)} replicas` : '';
-    return `${what} reached ${markNode(via)}${wait}.`;
-  }
-  if (outcome === 'timeout' && kind !== 'get')
-    return `${what} timed out. It may still take effect.`;
-  if (outcome !== 'ok') return `${what} failed${one.error && `: ${reasonOf(one.error)}`}.`;
-  if (one.missedReplicas) {
-    const nodes = `${quorum.length > 1 ? 'nodes' : 'node'} ${nodeList(quorum)}`;
-    return `${what} found nothing, because only the fallback ${nodes} responded.`;
-  }
-  const how = `${nodeList(quorum)} ${kind === 'get' ? 'responded' : 'acknowledged it'}`;
-  const detail = quorum.length > 0 ? `: ${how} (${quorumOf(kind, need)})` : '';
-  const result = one.latencyMs === undefined ? 'succeeded' : `took ${duration(one.latencyMs)}`;
-  return `${what} ${result}${detail}.`;
+/** Returns what a sentence calls the key that the screen follows: "Ann’s cart" as its subject, or "the cart". */
+function keyOf({ subject }: Statement, names: action.Names, isSubject = false): string {
+  const { key = CART, client } = subject ?? {};
+  if (key !== CART) return `${isSubject ? 'The key ' : ''}${action.keyText(names, key)}`;
+  return isSubject ? `${client ? `${client}’s` : 'The'} cart` : 'the cart';
 }
 
 function failureOf(kill: { node: string; runtime?: Runtime; hasLostDisk?: boolean }): string {
@@ -60,32 +49,48 @@ function hinted(hints: readonly Hint[]): string {
 const refusal = ({ running, n, rival }: Shortage): string =>
   `With ${running ? `only ${running} of ${n} replicas` : 'no replica'} up, a ${rival} quorum would refuse a write`;
 
-type Worded = Exclude<Statement, { is: 'account' }>;
-type Sentences = { [S in Worded as S['is']]: (statement: S) => string };
+type Sentences = { [Is in Statement['is']]: (statement: Of<Is>, names: action.Names) => string };
 
 const SENTENCES: Sentences = {
-  placement: ({ n }) => placementOf(n),
+  ...STEP_WORDS,
+  account: ({ facts }) => markedAccountOf(facts),
+  placement: action.placement,
+  pending: action.pending,
+  saved: action.saved,
+  read: action.read,
+  down: action.down,
+  partition: action.partition,
+  recovery: action.recovery,
+  join: action.membership,
+  leave: action.membership,
+  event: ({ text }) => text,
+
   stored: ({ nodes, bystanders, next }) => {
     const stored = `${withVerb(nodes, 'stores', 'each store')} a replica.`;
     if (next === 'refused') return `${stored} This page may not kill ${nodes[1] ? 'them' : 'it'}.`;
-    if (next === 'nothing') return stored;
+    if (!next) return stored;
     return bystanders.length > 0
       ? `The cart does not belong on ${nodeList(bystanders)}, so try killing one of its replicas.`
       : `${stored} What if ${nodes[1] ? 'one of them' : 'it'} fails?`;
   },
-  stale: ({ nodes }) =>
-    `${withVerb(nodes, 'lacks', 'lack')} the newest version of the cart, ` +
+  stale: (one, names) =>
+    `${withVerb(one.nodes, 'lacks', 'lack')} the newest version of ${keyOf(one, names)}, ` +
     'until a repair or a write arrives.',
-  siblings: ({ count: versions, read }) =>
-    `Ann’s cart has ${versions} concurrent versions. ` +
-    {
-      nothing: 'She reads them, then merges them.',
-      some: 'Her last read did not return them all, so a sibling will remain.',
-      all: 'She has read them, so her next write merges them.',
-    }[read],
-  unseen: () => 'The ring stores a cart that Ann has not seen. She reads it before she adds to it.',
-  deleted: () => 'Ann’s cart was deleted. Its newest version is a tombstone.',
-  empty: () => 'No running node stores Ann’s cart.',
+  siblings(one, names) {
+    const { client = 'The client' } = one.subject ?? {};
+    const sequel = {
+      unknown: 'The next addition merges them.',
+      nothing: `${client} reads them, then merges them.`,
+      some: `${client}’s last read did not return them all, so a sibling will remain.`,
+      all: `${client} has read them, so the next write merges them.`,
+    }[one.read ?? 'unknown'];
+    return `${keyOf(one, names, true)} has ${one.count} concurrent versions. ${sequel}`;
+  },
+  unseen: (one, names) =>
+    `The ring stores a version of ${keyOf(one, names)} that ${one.subject?.client} has not seen, so a read comes first.`,
+  deleted: (one, names) =>
+    `${keyOf(one, names, true)} was deleted. Its newest version is a tombstone.`,
+  empty: (one, names) => `No running node stores ${keyOf(one, names)}.`,
   refilling: ({ nodes }) => `Anti-entropy is refilling ${nodeList(nodes)} from the other replicas.`,
   'too-few-running': ({ w }) =>
     `Even Dynamo has a limit: a write needs W = ${count(w, 'running node')}.`,
@@ -100,7 +105,7 @@ const SENTENCES: Sentences = {
   returning: detection.returning,
   paused: ({ nodes }) => `${withVerb(nodes, 'is', 'are')} paused.`,
   'enough-replicas': ({ hints, quorum, route }) => {
-    const saved = `${nodeList(quorum)} acknowledged the write first (${quorumOf('put', quorum.length)}).`;
+    const saved = `${nodeList(quorum)} acknowledged the write first (${quorumText('put', quorum.length)}).`;
     if (!route) return `${saved} ${hinted(hints)}`;
     const keeps = withVerb(holdersOf(hints), 'stores a hinted replica', 'store hinted replicas');
     return `${detection.routed(route)}. ${keeps} instead. ${saved}`;
@@ -122,24 +127,30 @@ const SENTENCES: Sentences = {
     const delivery = hints ? `the ${hints > 1 ? 'hints' : 'hint'} went home, and ` : '';
     return `${opening}: ${delivery}every replica has caught up.`;
   },
-  coordinating: ({ node, kind, need, route }) =>
-    route
-      ? detection.routing(route)
-      : `${markNode(node)} contacts the replicas and waits until ${quorumOf(kind, need)} confirm.`,
-  'coordinator-down': ({ node }) =>
-    `The request’s coordinator, ${markNode(node)}, is not running. The client waits.`,
-  'coordinator-restarted': ({ node }) =>
-    `${markNode(node)} has restarted, and has forgotten the request. The client waits.`,
   settling: () => 'The nodes are still at work. Watch Ann’s cart.',
-  replicating: ({ node, n, route }) =>
-    route?.unsuspected.length
-      ? detection.awaiting(route)
-      : `Ann’s cart is saved, but ${markNode(node)} still wants N = ${n} copies.`,
-  partition: ({ from, to, isOneWay }) =>
-    isOneWay
-      ? `The network drops all messages from ${nodeList(from)} to ${nodeList(to)}.`
-      : `A network partition separates ${nodeList(from)} from ${nodeList(to)}.`,
-  request,
+  replicating: (one, names) =>
+    `${keyOf(one, names, true)} is saved, but ` +
+    (one.route?.unsuspected.length
+      ? detection.awaiting(one.route)
+      : `${markNode(one.node)} still wants N = ${one.n} copies.`),
+
+  away: ({ node, absence, suspicion: s, hints }) =>
+    `${markNode(node)} ${ABSENCES[absence]}. ` +
+    (s ? `${s.by} of ${count(s.of, 'node')} ${s.by === 1 ? 'suspects' : 'suspect'} it. ` : '') +
+    (hints.length > 0 ? hinted(hints) : 'It is a replica of the cart.'),
+  'several-away': ({ nodes, n, hints }) =>
+    `${nodes.length} of the cart’s ${n} replicas are away: ${nodeList(nodes)}. ` +
+    (hints.length > 0 ? hinted(hints) : 'Add an item, and see who stores it.'),
+  back: ({ node, isCurrent }) => {
+    if (isCurrent === undefined) return `${markNode(node)} is back.`;
+    return `${markNode(node)} is back, ${isCurrent ? 'and' : 'but'} its replica of the cart is ${isCurrent ? 'up to date' : 'still stale'}.`;
+  },
+  class: ({ devices, replicas, phone, isEmpty }) => {
+    const size = `A ring of ${count(devices, 'device')}.`;
+    if (!phone) return size;
+    if (isEmpty) return `${size} Add an item to the cart.`;
+    return `${size} The cart’s replicas are ${nodeList(replicas)}. Lock phone ${markNode(phone)}, and see who notices.`;
+  },
 
   starting: () => 'Starting the nodes…',
   'not-started': () => 'This tab could not start its nodes.',
@@ -175,28 +186,27 @@ const SENTENCES: Sentences = {
     `The ring has ${count(members, 'node')}, too few for R = ${r} and W = ${w}.`,
   forming: () => 'The ring is forming: some keys do not have enough replicas yet.',
   joining: () => 'A new node asks a member to add it.',
-  joined: ({ node, isKnownToAll }) =>
-    isKnownToAll
-      ? `Every running node knows that ${markNode(node)} has joined.`
-      : `${markNode(node)} has joined and takes its share of the keys. The news is spreading.`,
-  leaving: ({ nodes }) =>
-    `${withVerb(nodes, 'is', 'are')} leaving the ring, ` +
-    `and must first transfer ${nodes[1] ? 'their' : 'its'} data.`,
-  left: ({ node }) => `${markNode(node)} has left the ring.`,
-  discarded: ({ client, value }) =>
-    `${client}’s write of “${shortened(value)}” was acknowledged, but it is gone: ` +
-    'the versioning discarded it for a concurrent write.',
-  sending: ({ client, via }) => `${client}’s request is on its way to ${markNode(via)}.`,
-  'other-key': ({ key }) => `These are the replicas of ${shortened(key)}.`,
-  'all-keys': () => 'The picture shows all keys.',
 };
 
-export function markedSentenceOf(statement: Statement): string {
+export function markedSentenceOf(
+  statement: Statement,
+  names: action.Names = { keyName: (key) => key },
+): string {
   const { recoveries = [], emptied = [] } = statement.repaired ?? {};
   const repairs = mechanismTexts(recoveries, emptied, true).map(([longest]) => longest);
-  if (statement.is === 'account') return [markedAccountOf(statement.facts), ...repairs].join(' ');
-  const sentence = (SENTENCES[statement.is] as (statement: Worded) => string)(statement);
-  return (statement.is === 'request' ? [sentence, ...repairs] : [...repairs, sentence]).join(' ');
+  const words = SENTENCES[statement.is] as (one: Statement, names: action.Names) => string;
+  const sentence = words(statement, names);
+  // A repair comes before the state that it has led to, and after the action that has caused it.
+  const isOfAction = !statement.subject || statement.is === 'account';
+  return (isOfAction ? [sentence, ...repairs] : [...repairs, sentence]).join(' ');
 }
 
 export const sentenceOf = (statement: Statement): string => plainText(markedSentenceOf(statement));
+
+/** A whiteboard on which nothing has happened says what to do. */
+export function boardSentenceOf(statement: Statement | undefined, names: action.Names): string {
+  if (!statement) return '';
+  const sentence = markedSentenceOf(statement, names);
+  const isIdle = statement.is === 'placement' && statement.replicas;
+  return isIdle ? `${sentence} Put a value, type another key, or click a node.` : sentence;
+}

@@ -1,31 +1,22 @@
 /**
  * What the narrator can say, and what its main button can do. Each statement is a claim
- * that a test can check against the nodes. `sentences.ts` puts them into words.
+ * that the judge in tests/screen checks against the nodes. `sentences.ts` puts them into words.
  */
 
 import type { Runtime } from '../../shared/observer/protocol';
-import type { Hint } from '../account/copies';
+import type { Copies, Hint } from '../account/copies';
 import type { Facts } from '../account/facts';
 import type { Command } from '../engine/actions';
-import type { OpKind, Outcome } from '../engine/types';
+import type { LostWrite, OpView } from '../engine/types';
 import type { Recovery } from '../state/outlook/outlook';
+import type { Remedy } from '../state/remedies';
+import type { StatusStatement } from '../state/ring-status';
+import type { StepStatement } from './steps';
 
-/** A request that a live ring is showing, which may be of any client and any key. */
-export interface RequestStatement {
-  is: 'request';
-  client: string;
-  kind: OpKind;
+/** The key of a statement, and the client from whose side it is told. */
+export interface Subject {
   key: string;
-  via: string;
-  outcome: Outcome;
-  need: number;
-  /** The nodes whose responses made the quorum. Empty if they are not all known. */
-  quorum: string[];
-  /** Whether a read found nothing, and no replica took part in it. */
-  missedReplicas: boolean;
-  /** A held request has none. */
-  latencyMs: number | undefined;
-  error: string;
+  client?: string;
 }
 
 /** Fewer than W of the N replicas run, so a quorum without fallback nodes would refuse a write. */
@@ -54,20 +45,24 @@ export type HintReason = Hint &
     hasOthers?: boolean;
   };
 
-/** About Ann's cart, in a simulated or a live ring. */
-export type CartStatement =
-  | { is: 'placement'; n: number }
+/** The versions of a key, while none of its replicas is down. */
+export type VersionStatement =
   /** These replicas all store the newest version. `bystanders` are down, and are no replicas. */
-  | { is: 'stored'; nodes: string[]; bystanders: string[]; next: 'kill' | 'refused' | 'nothing' }
+  | { is: 'stored'; nodes: string[]; bystanders: string[]; next?: 'kill' | 'refused' }
   | { is: 'stale'; nodes: string[] }
-  /** `read` says how much of them Ann's last request has read. */
-  | { is: 'siblings'; count: number; read: 'nothing' | 'some' | 'all' }
-  /** The newest version is not the one of Ann's last success. */
-  | { is: 'unseen' }
-  | { is: 'deleted' }
+  /** `read` says how much of them the client's last request has read. */
+  | { is: 'siblings'; count: number; read?: 'nothing' | 'some' | 'all' }
+  /** The newest version is not the one of the client's last success. */
+  | { is: 'unseen' | 'deleted' }
   /** No running node stores a version. */
   | { is: 'empty' }
   | { is: 'refilling'; nodes: string[] }
+  /** The key is saved, and its coordinator still waits for some of the N copies. */
+  | { is: 'replicating'; node: string; n: number; route?: Route }
+  | { is: 'settling' };
+
+/** How a key fares while nodes are down, and after their return. */
+type OutageStatement =
   | { is: 'too-few-running'; w: number }
   | { is: 'replicas-down'; nodes: string[]; hasFallback: boolean; shortage?: Shortage }
   | { is: 'killed'; node: string; runtime: Runtime; hasLostDisk: boolean }
@@ -100,44 +95,90 @@ export type CartStatement =
   | ({ is: 'handoff'; reasons?: HintReason[] } & Hint)
   /** `hints` is how many were delivered, if the record tells. */
   | { is: 'handed-off'; hints?: number }
-  | { is: 'coordinating'; node: string; kind: OpKind; need: number; route?: Route }
-  | { is: 'coordinator-down'; node: string }
-  | { is: 'coordinator-restarted'; node: string }
-  /** The run has not come to rest, and no other statement says why. */
-  | { is: 'settling' }
-  | { is: 'replicating'; node: string; n: number; route?: Route }
-  | { is: 'partition'; from: string[]; to: string[]; isOneWay: boolean }
-  /** What has become of a request, or else of the cart's copies. */
+  /** A class's device that has a replica is away. `suspicion` is absent if it cannot be counted. */
+  | {
+      is: 'away';
+      node: string;
+      absence: Absence;
+      suspicion?: { of: number; by: number };
+      hints: Hint[];
+    }
+  | { is: 'several-away'; nodes: string[]; n: number; hints: Hint[] }
+  /** `isCurrent` is absent unless the node is a replica of a stored key. */
+  | { is: 'back'; node: string; isCurrent?: boolean };
+
+export type Absence = 'asleep' | 'gone' | 'silent';
+
+/** A hinted replica of a key, and the node that holds or held it. */
+export interface KeyHint {
+  key: string;
+  holder: string;
+}
+
+/** A key whose replicas have changed. It is stranded if no running node has a copy to send. */
+export interface KeyMove {
+  key: string;
+  from?: string;
+  to?: string;
+  isStranded: boolean;
+}
+
+type RequestStatement =
+  | {
+      is: 'pending';
+      request: OpView;
+      /** Its coordinator, or else the node that the client has contacted. */
+      node: string;
+      stage: 'sent' | 'forwarding' | 'coordinating' | 'stopped' | 'restarted';
+      need: number;
+      route?: Route;
+    }
+  | {
+      is: 'saved';
+      request: OpView;
+      responders: string[];
+      /** Absent while the write is still being replicated. */
+      copies?: Copies;
+      /** How many versions of the key are concurrent now. */
+      siblings: number;
+      /** How many versions its context had. */
+      replaced: number;
+      /** The acknowledged writes that the versioning has discarded since it began. */
+      discarded: LostWrite[];
+    }
+  /** Read repair has sent the newer data to the `updated` nodes. */
+  | { is: 'read'; request: OpView; responders: string[]; updated: string[] }
+  /** What has become of a request, or else of a key's copies. */
   | { is: 'account'; facts: Facts };
 
-/** About the nodes of a live ring, and the page's connection to them. */
-export type RingStatement =
-  | { is: 'starting' }
-  | { is: 'not-started' }
-  | { is: 'searching' }
-  | { is: 'connecting'; address: string }
-  | { is: 'disconnected'; address: string }
-  | { is: 'refused'; address: string; reason: string }
-  | { is: 'suspended'; nodes: string[] }
-  | { is: 'unknown'; nodes: string[]; areSuspected: boolean }
-  | { is: 'own-node'; node: string; state: 'waiting' | 'joining' | 'leaving' }
-  /** Every running node has lost its disk. */
-  | { is: 'no-ring' }
-  /** The server's nodes wait for a member of their ring, or for `ring init`. */
-  | { is: 'not-founded' }
-  | { is: 'removal-waits'; node: string }
-  | { is: 'too-small'; members: number; r: number; w: number }
-  | { is: 'forming' }
-  | { is: 'joining' }
-  | { is: 'joined'; node: string; isKnownToAll: boolean }
-  | { is: 'leaving'; nodes: string[] }
-  | { is: 'left'; node: string }
-  /** The write was acknowledged, and a concurrent one has replaced it. */
-  | { is: 'discarded'; client: string; value: string }
-  | { is: 'sending'; client: string; via: string }
-  | { is: 'other-key'; key: string }
-  | { is: 'all-keys' }
-  | RequestStatement;
+type ActionStatement =
+  /** Without `replicas`, it gives only the rule. They may be fewer than `n`. */
+  | { is: 'placement'; n: number; key?: string; replicas?: string[]; hasZones?: boolean }
+  | { is: 'down'; node: string; hasLostDisk: boolean; isSuspected: boolean; lostKeys: string[] }
+  | { is: 'partition'; from: string[]; to: string[]; isOneWay: boolean }
+  | {
+      is: 'recovery';
+      /** Absent if a partition, or every fault, has ended. */
+      node?: string;
+      hasOtherFaults: boolean;
+      suspecters: string[];
+      waiting: KeyHint[];
+      delivered: KeyHint[];
+    }
+  | {
+      is: 'join' | 'leave';
+      node: string;
+      /** The other nodes on its side, if it has joined during a partition. */
+      side?: string[];
+      /** Absent until the engine has told the former replicas. */
+      moves?: KeyMove[];
+      /** Whether the nodes store keys that the table does not show. */
+      hasOtherKeys: boolean;
+    }
+  /** A class's ring at rest. `phone` is a replica that can be locked. */
+  | { is: 'class'; devices: number; replicas: string[]; phone?: string; isEmpty: boolean }
+  /** The engine's own caption of an action that has no statement. */
+  | { is: 'event'; text: string };
 
 /** The repairs that real nodes have reported. `emptied` are those of them that had lost their disks. */
 export interface Repaired {
@@ -145,7 +186,20 @@ export interface Repaired {
   emptied: string[];
 }
 
-export type Statement = (CartStatement | RingStatement) & { repaired?: Repaired };
+export type Statement = (
+  | VersionStatement
+  | OutageStatement
+  | RequestStatement
+  | ActionStatement
+  | StatusStatement
+  | StepStatement
+) & {
+  /** Set if the screen follows one key, which a sentence then need not name. */
+  subject?: Subject;
+  repaired?: Repaired;
+};
+
+export type Of<Is extends Statement['is']> = Statement & { is: Is };
 
 /** `command` is a scenario's command, which both kinds of ring can run. */
 export type Action =
@@ -154,7 +208,7 @@ export type Action =
   /** `further` restarts other nodes at the same time. */
   | { do: 'restart'; node: string; command: Command; further?: Command[] }
   | { do: 'read' | 'heal' | 'add-node'; command: Command }
-  | { do: 'adopt'; nodes: string[] }
+  | ({ do: 'repair' } & Remedy)
   | { do: 'show-cart' | 'continue' | 'start-lessons' };
 
 export interface Narration {
@@ -165,6 +219,7 @@ export interface Narration {
 
 /** Returns the commands that an action issues together. */
 export function commandsOf(action: Action | undefined): Command[] {
+  if (action?.do === 'repair') return action.commands;
   if (!action || !('command' in action)) return [];
   return [action.command, ...((action.do === 'restart' && action.further) || [])];
 }

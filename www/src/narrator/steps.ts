@@ -3,10 +3,14 @@
 import { listed, plural } from '../../shared/prose.ts';
 import type { OpKind } from '../engine/types';
 import { groupsOf } from '../state/groups';
+import { listOf } from '../state/name-lists';
 import { markNode, nodeList, withVerb } from '../state/node-marks';
 import { quorumText, REQUEST_NOUNS } from '../state/request-names';
 import { cartText, count, duration, shortened } from '../state/text';
 import { type Success, successText } from './outcome';
+
+/** A step names up to this many nodes that have not responded. */
+const SILENT_MAX = 12;
 
 /** The values of some versions. Null is a tombstone. */
 export type Contents = { values: (string | null)[]; isCart: boolean };
@@ -148,7 +152,10 @@ export const STEP_WORDS: StepTable<string> = {
           ];
     const time = after_ms === undefined ? '' : `After ${duration(after_ms)}, `;
     const response = kind === 'get' ? 'answer' : 'acknowledgement';
-    const cause = silent.length > 0 ? ` has no ${response} from ${nodeList(silent)}, so it` : '';
+    const cause =
+      silent.length > 0
+        ? ` has no ${response} from ${listOf(silent.map(markNode), SILENT_MAX)}, so it`
+        : '';
     return `${time}${markNode(from)}${cause} ${acts.filter(Boolean).join(', and ')}.`;
   },
   'step-hint': ({ node, hintFor, keyName }) =>

@@ -33,10 +33,8 @@ export function liveWhiteboard(ring: RingPort, host: LitElement, hooks: BoardHoo
 
   return {
     figure: new BoardFigure(board, host),
-    get told() {
-      const statement = board.note ? undefined : board.statement;
-      const node = statement && 'node' in statement ? statement.node : undefined;
-      return { sentence: board.sentence, is: board.note ? 'note' : statement?.is, node };
+    get note() {
+      return board.note;
     },
     get quorums() {
       return board.chosenQuorums;

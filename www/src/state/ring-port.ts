@@ -10,6 +10,7 @@ import type { ShownKey } from '../engine/protocol';
 import type { Heartbeat, OpKind, OpView } from '../engine/types';
 import type { Exchange } from './detection';
 import type { Fault, NodeCondition } from './faults';
+import type { RingStatus } from './ring-status';
 import type { RunView } from './run-store';
 import type { GossipRecorder } from './shop/gossip';
 import type { Offer, ShopSituation } from './shop/situation';
@@ -110,6 +111,8 @@ export interface RingPort {
   readonly ui: UiState;
   readonly clock: RingClock;
   readonly history?: RingHistory;
+  /** Absent while the page sees the whole ring, and that can serve. */
+  readonly status?: RingStatus;
   /** Absent if the run is not the visitor's own. */
   readonly startOver?: () => Promise<void>;
 
@@ -138,6 +141,8 @@ export interface RingPort {
   readonly receipts: readonly Receipt[];
   /** Stored keys that are not from those requests, newest first. */
   readonly otherKeys?: readonly string[];
+  /** The argument of the latest `watch`. */
+  readonly watched: readonly string[];
   /** Whether the nodes store keys that are not watched. */
   readonly hasUnwatchedKeys: boolean;
   /** The replicas of the watched keys before the latest join or removal. Absent until they are known. */

@@ -48,8 +48,8 @@ export interface BoardView extends KeyHandler {
     themed(): void;
     stop(): void;
   };
-  /** The whiteboard's own caption, and the kind of its statement. */
-  readonly told: { sentence: string; is?: string; node?: string };
+  /** Tells of the latest change, if that was no action of the run. */
+  readonly note: string | undefined;
   /** The R and W that the visitor has chosen. */
   readonly quorums: { r?: number; w?: number };
   /** Call it when the nodes have reported, or the selection has changed. */

@@ -3,14 +3,15 @@
 import { html, type TemplateResult } from 'lit';
 import type { ToSeat } from '../../../shared/room-texts';
 import { Cart } from '../../narrator/cart';
+import { Attendance, eventOf, restOf } from '../../narrator/class';
+import { markedSentenceOf } from '../../narrator/sentences';
 import type { ClassNode, ClassRing, RingClass } from '../../state/classroom';
 import { CART } from '../../state/content/scenarios';
 import { GOODS, Shopper } from './cart';
 import { CartPanel } from './cart-panel';
-import { spaced } from './link';
+import { PRESENTER, spaced } from './link';
 import { type Participant, participantIn } from './participant';
 import { type Report, Reporter } from './reporter';
-import { Attendance, eventCaption, restCaption } from './ring-caption';
 import { load, store } from './storage';
 
 const REPEAT_MS = 2000;
@@ -55,7 +56,9 @@ export class RingParticipant implements RingClass {
     // To a phone that wakes up, it is the other nodes that seem to return.
     const attendance = { absent: this.#attendance.absent, returned: new Set<string>() };
     const cart = new Cart(run, run.snap);
-    return eventCaption(nodes, cart, attendance) || restCaption(nodes.length, cart);
+    return markedSentenceOf(
+      eventOf(nodes, cart, attendance) ?? restOf(nodes.length, cart, PRESENTER),
+    );
   }
 
   #add(item: string): void {

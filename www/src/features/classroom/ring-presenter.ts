@@ -7,6 +7,8 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { NODES_MAX, type State, type ToWall } from '../../../shared/room-texts';
 import { type RingLink, writeLink } from '../../engine/link';
 import { Cart } from '../../narrator/cart';
+import { Attendance, eventOf, restOf } from '../../narrator/class';
+import { markedSentenceOf } from '../../narrator/sentences';
 import type { ClassNode, ClassRing, RingClass } from '../../state/classroom';
 import type { Clicker, KeyPress } from '../../state/keys';
 import { THIS_PAGE } from '../../state/release';
@@ -18,7 +20,6 @@ import { type Seats, wayIn } from './picture';
 import { button, Presenter } from './presenter';
 import { emptyRecord, Recorder, type Request, type RingRecord } from './recorder';
 import { replayOf } from './replay';
-import { Attendance, eventCaption, restCaption } from './ring-caption';
 import { load, loadShared, storeShared } from './storage';
 import type { Ticket } from './ticket';
 
@@ -118,9 +119,10 @@ export class RingPresenter implements RingClass {
       return isSilent ? (state === 'gone' ? state : 'silent') : undefined;
     });
     const cart = new Cart(run, run.snap);
-    const event = eventCaption(nodes, cart, this.#attendance);
-    if (this.#presenter.state.areDevicesLocked) return `${LOCKED} ${event}`;
-    return event || restCaption(nodes.length, cart);
+    const event = eventOf(nodes, cart, this.#attendance);
+    if (this.#presenter.state.areDevicesLocked)
+      return `${LOCKED} ${event ? markedSentenceOf(event) : ''}`;
+    return markedSentenceOf(event ?? restOf(nodes.length, cart, PRESENTER));
   }
 
   panel(): TemplateResult {

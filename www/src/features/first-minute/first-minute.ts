@@ -4,8 +4,8 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { Cart } from '../../narrator/cart';
 import type { CartOutlook } from '../../narrator/cart-outlook';
 import { labelOf, placementOf } from '../../narrator/first-words';
-import { narrate } from '../../narrator/narrator';
 import { type Action, commandsOf, type Narration, type Statement } from '../../narrator/statements';
+import { narrateFirstMinute } from '../../narrator/tour';
 import type { App } from '../../state/app';
 import { tied } from '../../state/content/format';
 import { CART } from '../../state/content/scenarios';
@@ -124,7 +124,7 @@ export class FirstMinute {
   get #narration(): Narration | undefined {
     const { run } = this.app;
     if (!run.snap) return undefined;
-    return this.#ahead.loaded?.outlook.narration(run.snap) ?? narrate(run, run.snap);
+    return this.#ahead.loaded?.outlook.narration(run.snap) ?? narrateFirstMinute(run, run.snap);
   }
 
   get #hasWork(): boolean {

@@ -1,32 +1,25 @@
 /**
- * The main button of a live ring, and the choice of its caption.
- *
- * A press of the main button begins the guided steps, in which the first minute's narrator tells
- * of Ann's cart. A card's request, or a change of the ring, returns to the whiteboard's sentences.
+ * The main button of a live ring, and its caption. A press of that button begins the tour, in which
+ * the narrator tells of Ann's cart. A card's request, or a new node, ends it.
  */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import type { Commands } from '../../live/acting/commands';
-import { isYetToBeShown } from '../../live/board-requests';
-import type { LiveRing } from '../../live/ring';
 import { labelOf } from '../../narrator/first-words';
-import { markedSentenceOf } from '../../narrator/sentences';
-import type { Narration, Statement } from '../../narrator/statements';
-import type { HoldControls } from '../../ports/real/clock';
-import {
-  type Confirmations,
-  pendingRemovalText,
-  type Question,
-} from '../../ports/real/confirmations';
+import { placementOf } from '../../narrator/latest-action';
+import { narrate } from '../../narrator/narrator';
+import { boardSentenceOf, markedSentenceOf } from '../../narrator/sentences';
+import type { Statement } from '../../narrator/statements';
+import { pendingRemovalText, type Question } from '../../ports/real/confirmations';
+import type { RealPort } from '../../ports/real/port';
 import { tied } from '../../state/content/format';
 import { CART } from '../../state/content/scenarios';
 import { markNode } from '../../state/node-marks';
-import type { BoardView, Guidance } from '../../ui/board-view';
+import type { Guidance } from '../../ui/board-view';
 import { mainButton } from '../../ui/main-button';
 import { withDiscs } from '../../ui/node-tag';
 import { duringHold } from './hold-words';
-import { blackoutOf, classCaption, isPassing, narrationOf, perform } from './narration';
-import { afterRecording } from './recording-words';
+import { blackoutOf, classCaption, narrationOf, perform } from './narration';
+import { afterRecording, hasCutHandoff } from './recording-words';
 import { whatIfOffer } from './what-if';
 
 type Offer = Question['action'];
@@ -40,42 +33,13 @@ interface Content {
   isWaiting?: boolean;
 }
 
-/** These say why there is no ring, or why this tab's node is not in it. */
-const OVERRULING: readonly Statement['is'][] = [
-  'starting',
-  'not-started',
-  'searching',
-  'connecting',
-  'disconnected',
-  'refused',
-  'own-node',
-  'no-ring',
-  'not-founded',
-];
-
-/** These tell of the members, until the visitor's next request. */
-const OF_MEMBERS: readonly Statement['is'][] = [
-  'suspended',
-  'unknown',
-  'removal-waits',
-  'too-small',
-  'forming',
-  'joining',
-];
-
 const EARLIER_KEYS =
   'The nodes have kept their keys. Ann and Bob lose their contexts when the page is loaded, ' +
   'so get a key before you put it, or the put makes a sibling.';
 
 export interface GuideParts {
-  ring: LiveRing;
-  commands: Commands;
-  confirmations: Confirmations;
-  hold: HoldControls;
-  /** The whiteboard's own caption. */
-  told(): BoardView['told'];
-  hasEarlierKeys(): boolean;
-  expectKill(node: string): void;
+  /** The whiteboard's sentence about a change that was no action of the run. */
+  note(): string | undefined;
   backButton(): TemplateResult | undefined;
   focusMainButton(): void;
 }
@@ -83,14 +47,15 @@ export interface GuideParts {
 export class Guide {
   #isOn = false;
   #isActing = false;
-  /** The narrator's latest kind of statement, and since when it has made it. */
-  #statement = { is: '', since: 0 };
 
-  constructor(private readonly parts: GuideParts) {}
+  constructor(
+    private readonly port: RealPort,
+    private readonly parts: GuideParts,
+  ) {}
 
   /** Whether the guided steps have the caption. */
   get isOn(): boolean {
-    return this.#isOn && this.parts.ring.key === CART;
+    return this.#isOn && this.port.ring.key === CART;
   }
 
   end(): void {
@@ -98,7 +63,7 @@ export class Guide {
   }
 
   guidance(): Guidance {
-    const { commands, confirmations, hold, backButton } = this.parts;
+    const { commands, confirmations, clock } = this.port;
     const { caption, action, whatIf, isWaiting } = this.#content();
     const { question } = confirmations;
     const isBusy = this.#isActing && !question;
@@ -106,10 +71,10 @@ export class Guide {
       isBusy || !action
         ? { label: 'Running…', isDisabled: true, act() {} }
         : { label: action.label, act: this.press };
-    const pause = this.isOn && !question ? hold.button() : undefined;
+    const pause = this.isOn && !question ? clock.button() : undefined;
     const beside = question
       ? html`<button class="quiet cancel" @click=${confirmations.cancel}>Cancel</button>`
-      : (backButton() ?? (whatIf && !isBusy ? this.#whatIfButton(whatIf) : nothing));
+      : (this.parts.backButton() ?? (whatIf && !isBusy ? this.#whatIfButton(whatIf) : nothing));
     return {
       caption,
       beside,
@@ -122,17 +87,17 @@ export class Guide {
 
   /** A class has only the caption. */
   classCaption(): TemplateResult {
-    const { ring, commands } = this.parts;
-    const { statement } = narrationOf(ring, commands);
+    const { ring, run } = this.port;
+    const statement = narrate(this.port).statement ?? (run.snap && placementOf(run.snap));
     const caption =
-      classCaption(ring, commands) || afterRecording(ring, markedSentenceOf(statement));
+      classCaption(ring) || afterRecording(ring, statement ? markedSentenceOf(statement) : '');
     return html`<div class="narration"><p class="caption" data-announce data-testid="caption"
       ><span>${withDiscs(ring.run, tied(caption))}</span></p></div>`;
   }
 
   /** Does what the main button offers. A question can be answered while a request is held. */
   press = (): void => {
-    const { ring, confirmations } = this.parts;
+    const { ring, confirmations } = this.port;
     const { action } = this.#content();
     if (action && confirmations.question && ring.holding) ring.ui.guard(action.run());
     else if (action) this.#run(action.run);
@@ -153,7 +118,7 @@ export class Guide {
   /** Starts some work, unless other work is in progress. */
   #run(work: Offer['run']): void {
     if (this.#isActing) return;
-    const { ui } = this.parts.ring;
+    const { ui } = this.port.ring;
     this.#isActing = true;
     ui.dismissNotice();
     const done = work().finally(() => {
@@ -173,56 +138,48 @@ export class Guide {
   }
 
   #content(): Content {
-    const { ring, commands, confirmations } = this.parts;
-    const question = confirmations.question ?? blackoutOf(ring, commands);
+    const { port, isOn } = this;
+    const { ring, commands, confirmations } = port;
+    const question = confirmations.question ?? blackoutOf(port);
     if (question) return question;
     const removal = pendingRemovalText(commands);
     if (removal) return { caption: removal, isWaiting: true };
-    const narration = narrationOf(ring, commands);
-    const { statement, action } = narration;
-    if (action?.do === 'kill') this.parts.expectKill(action.node);
+    const { statement, action, isAtWork } = narrationOf(port, isOn);
+    if (action?.do === 'kill') port.expectKill(action.node);
     // A card's request has the stage until its end.
-    const isOffered = action && (this.isOn || !ring.holding);
-    const run = this.#guided(async () => action && perform(ring, commands, action));
+    const isOffered = action && (isOn || !ring.holding);
+    const run = async () => action && perform(port, action);
     return {
-      caption: duringHold(ring, afterRecording(ring, this.#sentence(narration))),
-      action: isOffered ? { label: labelOf(action), run } : undefined,
-      whatIf: isOffered ? whatIfOffer(ring, commands, narration) : undefined,
-      isWaiting: isPassing(statement) || ring.holding !== undefined,
+      caption: duringHold(ring, afterRecording(ring, this.#sentence(statement))),
+      action: isOffered
+        ? { label: labelOf(action), run: action.do === 'repair' ? run : this.#guided(run) }
+        : undefined,
+      whatIf: isOffered ? whatIfOffer(port, narrationOf(port, true)) : undefined,
+      isWaiting: isAtWork || port.status?.isPassing || ring.holding !== undefined,
     };
   }
 
-  #sentence({ statement }: Narration): string {
-    const { ring, hasEarlierKeys } = this.parts;
-    if (statement.is !== this.#statement.is)
-      this.#statement = { is: statement.is, since: performance.now() };
-    const [request] = ring.client.requests;
-    const isNews = (request?.started_ms ?? 0) < this.#statement.since;
-    const overrules =
-      OVERRULING.includes(statement.is) || (isNews && OF_MEMBERS.includes(statement.is));
-    const told = this.parts.told();
-    if (overrules || (this.isOn && told.is !== 'note')) return markedSentenceOf(statement);
-    if (request && isYetToBeShown(ring, request)) {
-      const { client = '', via } = request;
-      return markedSentenceOf({ is: 'sending', client, via: via ?? '' });
-    }
-    const invitation = this.#invitation(told);
-    if (told.is !== 'placement') return [told.sentence, invitation].filter(Boolean).join(' ');
-    return invitation || (hasEarlierKeys() ? EARLIER_KEYS : told.sentence);
+  #sentence(statement: Statement | undefined): string {
+    const { ring, run, status, hasEarlierKeys } = this.port;
+    const note = this.parts.note();
+    if (note && (!status || status.since_ms !== undefined)) return note;
+    // The visitor has aimed at the hint, and needs no advice to kill a replica.
+    if (statement?.is === 'stored' && hasCutHandoff(ring))
+      return markedSentenceOf({ ...statement, next: undefined });
+    const sentence = boardSentenceOf(statement, run);
+    if (statement?.is === 'join') return `${sentence} ${this.#invitation(statement.node)}`.trim();
+    if (statement?.is !== 'placement' || this.isOn) return sentence;
+    return this.#invitation(ring.ownName) || (hasEarlierKeys ? EARLIER_KEYS : sentence);
   }
 
   /** Invites the visitor to close the tab of a node that has just joined. */
-  #invitation({ is, node = '' }: BoardView['told']): string {
-    const { ring } = this.parts;
+  #invitation(node: string): string {
+    const { ring } = this.port;
     const { own, ownName, local } = ring;
-    if (own && local?.names.includes(ownName) && (is === 'placement' || node === ownName)) {
-      const isNew = is === 'placement' || is === 'join';
-      return isNew
-        ? `This tab runs ${markNode(ownName)}. Close it, and watch the first tab notice.`
-        : '';
-    }
-    return is === 'join' && ring.member(node)?.host === 'other tab'
-      ? `${markNode(node)} runs in another tab: close that tab, and watch the others notice.`
+    if (node !== ownName && ring.member(node)?.host === 'other tab')
+      return `${markNode(node)} runs in another tab: close that tab, and watch the others notice.`;
+    return own && node === ownName && local?.names.includes(ownName)
+      ? `This tab runs ${markNode(ownName)}. Close it, and watch the first tab notice.`
       : '';
   }
 }

@@ -2,6 +2,7 @@
 
 import type { Flight } from '../../live/observing/replay';
 import type { LiveRing } from '../../live/ring';
+import { requestText } from '../../state/clients';
 import { markNode, nodeList } from '../../state/node-marks';
 import { duration } from '../../state/text';
 
@@ -58,6 +59,5 @@ export function duringHold({ holding, reports }: LiveRing, sentence: string): st
   const isUnsent = holding.hops === 0 && op.outcome === 'pending' && !holding.disturbance;
   if (!holding.isPaused || !isUnsent || !op.via) return sentence;
   const via = markNode(op.via);
-  const request = `${op.client}’s ${op.kind === 'get' ? 'read' : 'write'}`;
-  return `${via} has ${request}, and its messages have not left. Click ${via} to kill it, now or after the next hop.`;
+  return `${via} has ${requestText(op)}, and its messages have not left. Click ${via} to kill it, now or after the next hop.`;
 }

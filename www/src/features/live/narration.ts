@@ -1,178 +1,79 @@
-/** Gives the narrator the facts of a live ring, and carries out the action that it offers. */
+/** Gives the narrator what the tour needs of real nodes, and carries out the action that it offers. */
 
-import type { Timers } from '../../../shared/host/clock';
-import { type Commands, requestFrom, type Unrouted } from '../../live/acting/commands';
+import { requestFrom } from '../../live/acting/commands';
 import type { HoldPlan } from '../../live/acting/held-request';
-import { canHold } from '../../live/acting/ring-hold';
-import { isYetToBeShown } from '../../live/board-requests';
-import { awaitedLeaverOf, type Member } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
-import { ANN, BOB, Cart } from '../../narrator/cart';
+import { ANN, Cart } from '../../narrator/cart';
 import { withTimeouts } from '../../narrator/detection';
-import { type LiveFacts, type LiveNode, narrateLive } from '../../narrator/narrator-live';
-import {
-  type Action,
-  commandsOf,
-  type Narration,
-  type Repaired,
-  type Statement,
-} from '../../narrator/statements';
+import { narrate, type RingNarration } from '../../narrator/narrator';
+import { type Action, commandsOf, type Repaired } from '../../narrator/statements';
 import type { Question } from '../../ports/real/confirmations';
+import type { RealPort } from '../../ports/real/port';
 import { CART } from '../../state/content/scenarios';
 import type { Detection } from '../../state/detection';
 import type { Mechanism } from '../../state/outlook/outlook';
-import type { Versioning } from '../../state/versions';
-import { focusOf } from '../../ui/ring/focus';
-import { hasCutHandoff } from './recording-words';
 
-/** These tell of a request or a handoff in progress. */
-const AT_WORK: readonly Statement['is'][] = [
-  'sending',
-  'coordinating',
-  'coordinator-down',
-  'coordinator-restarted',
-  'replicating',
-  'request',
-  'handoff',
-];
-
-/** These end by themselves within seconds. */
-const PASSING: readonly Statement['is'][] = [
-  'starting',
-  'connecting',
-  'searching',
-  'own-node',
-  'forming',
-  'too-small',
-  ...AT_WORK,
-];
-
-export const isPassing = ({ is }: Statement): boolean => PASSING.includes(is);
-
-export const isAtWork = ({ statement, action }: Narration): boolean =>
-  !action && AT_WORK.includes(statement.is);
-
-export const narrationOf = (ring: LiveRing, commands: Commands): Narration =>
-  narrateLive(ring.run, factsOf(ring, commands));
+export function narrationOf(port: RealPort, isOn: boolean): RingNarration {
+  const { ring } = port;
+  return narrate(port, { isOn, detection: ring.detection.current, repaired: repairedOf(ring) });
+}
 
 /** Returns the marks of failure detection for the ring's picture. */
-export function detectionOf({ detection, run, client }: LiveRing): Detection | undefined {
+export function detectionOf({ detection, run }: LiveRing): Detection | undefined {
   const { current } = detection;
-  return current && run.snap
-    ? withTimeouts(current, new Cart(run, run.snap, client.requests))
-    : undefined;
+  return current && run.snap ? withTimeouts(current, new Cart(run, run.snap)) : undefined;
 }
 
-/** Holds the ring for a request, if it can be held. Resolves when the hold is over. */
-export async function sendShown(
-  ring: LiveRing,
-  commands: Commands,
-  request: Unrouted,
-  plan?: HoldPlan,
-): Promise<void> {
-  const send = (clock?: Timers) => commands.request(request, clock);
-  if (canHold(ring)) await ring.hold(request.key, send, plan);
-  else send();
+/** Resolves when a request's hold is over. */
+export async function perform(port: RealPort, action: Action, plan?: HoldPlan): Promise<void> {
+  const { ring } = port;
+  if (action.do === 'show-cart') return showCart(ring);
+  const commands = commandsOf(action);
+  const { put, get } = commands[0] ?? {};
+  const form = put ?? get;
+  if (!form) return port.act(commands);
+  const request = requestFrom(put ? 'put' : 'get', form, 'client' in action ? action.client : ANN);
+  await port.send({ ...request, quorum: ring.quorums[put ? 'w' : 'r'] }, plan);
+  await port.hold;
 }
 
-export async function perform(
-  ring: LiveRing,
-  commands: Commands,
-  action: Action,
-  plan?: HoldPlan,
-): Promise<void> {
-  if ('command' in action) {
-    const client = 'client' in action ? action.client : ANN;
-    const { put, get } = action.command;
-    // The cart stays writable while all its replicas are down.
-    const read = get && { ...requestFrom('get', get, client), trustsFallbacks: true };
-    const request = put ? requestFrom('put', put, client) : read;
-    const quorum = ring.quorums[put ? 'w' : 'r'];
-    if (request) await sendShown(ring, commands, { ...request, quorum }, plan);
-    else await Promise.all(commandsOf(action).map((command) => commands.run(command, client)));
-  } else if (action.do === 'adopt') await commands.adopt(action.nodes);
-  else {
-    if (ring.follower.isSearching) ring.follower.close();
-    ring.subject = { kind: 'latest' };
-    ring.replay.choose(CART);
-    await ring.show(CART);
-  }
+export async function showCart(ring: LiveRing): Promise<void> {
+  if (ring.follower.isSearching) ring.follower.close();
+  ring.subject = { kind: 'latest' };
+  ring.replay.choose(CART);
+  await ring.show(CART);
 }
 
 /** Leads from the shop to Ann's cart on the same nodes, and begins a write that waits for a press. */
-export async function writeLive(ring: LiveRing, commands: Commands): Promise<void> {
-  await perform(ring, commands, { do: 'show-cart' });
-  const { run, members, client, key } = ring;
+export async function writeLive(port: RealPort): Promise<void> {
+  const { ring, run, commands } = port;
+  await showCart(ring);
   // The visitor may have left meanwhile.
-  if (!run.snap || key !== CART) return;
-  const { snap } = run;
-  const cart = new Cart(run, snap, client.requests);
-  const via = cart.coordinator(members.map(({ name }) => name).filter(cart.isUp));
+  if (!run.snap || ring.key !== CART) return;
+  const cart = new Cart(run, run.snap);
+  const via = cart.coordinator(cart.nodes('up'));
   if (!via) return;
   // She reads first, or her write would become a sibling of an earlier one that timed out.
-  await commands.request({ kind: 'get', key: CART, via, client: ANN, trustsFallbacks: true }).done;
-  const add = new Cart(run, snap, client.requests).add(via);
-  if (ring.key === CART) await perform(ring, commands, add, { startsPaused: true });
+  const read = commands.request({
+    kind: 'get',
+    key: CART,
+    via,
+    client: ANN,
+    trustsFallbacks: true,
+  });
+  await read.done;
+  const add = cart.add(via, read.op.outcome === 'ok' ? read.op : undefined);
+  if (ring.key === CART) await perform(port, add, { startsPaused: true });
 }
 
 /** Returns an empty text outside a class, and where the class leaves the caption to the narrator. */
-export function classCaption(ring: LiveRing, commands: Commands): string {
-  const classNode = (member: Member) => ({
-    ...nodeOf(ring, commands, member),
-    isSilent: member.observed?.isSilent ?? member.presumed === 'down',
-  });
-  return ring.room?.caption(ring.members.map(classNode)) ?? '';
-}
-
-function factsOf(ring: LiveRing, commands: Commands): LiveFacts {
-  const { visit, link, reports, local, ownName, replay, holding, run, ui } = ring;
-  const [[address, reason] = []] = reports?.refusals ?? [];
-  const own = reports?.nodes.get(local?.supervisor(ownName)?.started?.id ?? -1)?.report;
-  const last = ring.client.requests.find(({ client }) => client === ANN || client === BOB);
-  const shown = replay.requests.find(({ exchange }) => exchange === run.snap?.ops[0]?.id);
-  return {
-    nodes: ring.members.map((member) => nodeOf(ring, commands, member)),
-    isSettled: ring.isSettled,
-    isOwnRing: visit.kind === 'own',
-    needsFounding: needsFounding(ring),
-    allFailed: local?.names.length === 0 ? [...local.failed].sort() : [],
-    server: visit.kind === 'own' || visit.isClass ? '' : (link?.via ?? ''),
-    refusal: address && reason ? { address, reason } : undefined,
-    suspended: ring.otherTabs?.unresponsive ?? [],
-    ownNode: local?.names.includes(ownName)
-      ? { name: ownName, isLeaving: own?.node?.membership === 'leaving' }
-      : undefined,
-    isAdding: ring.members.length > 0 && commands.isAdding,
-    discarded: ring.losses.discarded.findLast(({ key }) => key === CART),
-    lost: ring.losses.lost,
-    leavers: leaversOf(ring),
-    awaitedLeaver: reports ? awaitedLeaverOf(reports, ring.members) : undefined,
-    departure: ring.departure,
-    diskLostAt: ring.diskLostAt,
-    versioning: (reports?.view?.settings.versioning ?? 'dotted') as Versioning,
-    requests: ring.client.requests,
-    sending: last && isYetToBeShown(ring, last) ? last : undefined,
-    isShowingRequest:
-      shown !== undefined &&
-      shown.tag === ring.client.tagOf(last) &&
-      (replay.isBusyWith(shown.exchange) || holding?.op === last),
-    disturbance: disturbanceOf(ring),
-    actions: [...ring.actions],
-    repaired: repairedOf(ring),
-    hasCutHandoff: hasCutHandoff(ring),
-    downDuringHold: holding ? [...holding.downNodes] : undefined,
-    detection: ring.detection.current,
-    focus: focusOf(run, ui.selection.key),
-    key: ring.key === CART ? CART : ring.key && ui.selection.key,
-  };
-}
-
-function needsFounding({ reports }: LiveRing): boolean {
-  const all = [...(reports?.nodes.values() ?? [])].flatMap(({ report }) => report ?? []);
-  return (
-    all.some((report) => report.needsFounding) &&
-    all.every(({ node }) => node?.membership === 'joining')
-  );
+export function classCaption({ room, members, reports }: LiveRing): string {
+  const nodes = members.map(({ name, observed, presumed }) => ({
+    name,
+    isSilent: observed?.isSilent ?? presumed === 'down',
+    suspects: observed?.report?.node?.suspects.flatMap((id) => reports?.names.get(id) ?? []),
+  }));
+  return room?.caption(nodes) ?? '';
 }
 
 /** Returns the cart's repairs since the latest request or fault, as far as the picture has shown them. */
@@ -205,44 +106,9 @@ function topicBeganAt({ client }: LiveRing): number {
   return (isCheck ? previous : latest)?.started_ms ?? 0;
 }
 
-function disturbanceOf({ held, client, faultAt }: LiveRing): LiveFacts['disturbance'] {
-  const [request] = client.requests;
-  if (!request || request !== held?.op || !held.disturbance) return undefined;
-  const isLatest = held.phase.is !== 'over' || faultAt <= held.phase.at;
-  return isLatest ? { request, ...held.disturbance } : undefined;
-}
-
-function nodeOf(ring: LiveRing, commands: Commands, member: Member): LiveNode {
-  const { id, name, state, observed } = member;
-  const { runtime, acceptsFaults = false, killed, node } = observed?.report ?? {};
-  const isClosed = observed?.isSilent === true && !ring.otherTabs?.unresponsive.includes(name);
-  return {
-    name,
-    state,
-    runtime,
-    acceptsFaults,
-    membership: node?.membership,
-    isLinked: ring.reports?.isLinked(id) ?? false,
-    isRefilling: node?.is_refilling ?? false,
-    hasLostDisk: killed?.isDiskLost ?? false,
-    isAbandoned: isClosed && commands.canAdopt(member),
-    suspects: node?.suspects.flatMap((suspect) => ring.reports?.names.get(suspect) ?? []),
-  };
-}
-
-function leaversOf({ reports, members }: LiveRing): LiveFacts['leavers'] {
-  return [...(reports?.nodes.values() ?? [])].flatMap(({ id, report }) => {
-    const isTransferring = report?.node?.membership === 'leaving';
-    const isKilled = report?.killed?.isDiskLost === false && members.every((one) => one.id !== id);
-    return report && (isTransferring || isKilled) ? { name: report.name, isTransferring } : [];
-  });
-}
-
 /** If every data centre's window is closed at the start, no node can report that there is a ring. */
-export function blackoutOf(
-  { members, local, windows, link }: LiveRing,
-  commands: Commands,
-): Question | undefined {
+export function blackoutOf({ ring, commands }: RealPort): Question | undefined {
+  const { members, local, windows, link } = ring;
   if (members.length > 0 || !local || link?.via) return undefined;
   const zones = [...local.storedZones];
   if (zones.length === 0 || zones.some(([, zone]) => windows?.of(zone) !== 'closed'))

@@ -1,10 +1,10 @@
 /** Tells the visitor that a request's picture is a recording, which a fault cannot hit. */
 
 import type { LiveRing } from '../../live/ring';
+import { REQUEST_NOUNS } from '../../state/request-names';
 
 /** Faults that the page sees within this time are one action, such as the kill of a data centre. */
 const TOGETHER_MS = 1_000;
-const NOUNS = { put: 'write', get: 'read', delete: 'delete' };
 
 /** Whether nothing has happened since the fault that ended the replay. */
 const isJustEnded = ({ replay: { endedAt }, client, faultAt }: LiveRing): boolean =>
@@ -19,5 +19,5 @@ export function afterRecording(ring: LiveRing, text: string): string {
   const { interrupted, requests } = ring.replay;
   const isLatest = interrupted === requests[0] && isJustEnded(ring);
   if (interrupted?.key !== ring.key || !isLatest) return text;
-  return `That was a recording: the ${NOUNS[interrupted.op]} had already finished. ${text}`;
+  return `That was a recording: the ${REQUEST_NOUNS[interrupted.op]} had already finished. ${text}`;
 }

@@ -14,7 +14,7 @@ import { incidentSteps } from '../../ui/shop/incident-steps';
 import { type Examples, outcomesPanel } from '../../ui/shop/outcomes-panel';
 import { busyCartsRemark, outcomeWords, periodOf } from '../../ui/shop/outcomes-words';
 import { countdowns } from './countdowns';
-import { perform } from './narration';
+import { showCart } from './narration';
 import { problems } from './problems';
 import { transportTable } from './transport-table';
 
@@ -71,9 +71,9 @@ export function outcomesOf(ring: LiveRing, situation: Situation, footer: unknown
 }
 
 export function activity(ring: LiveRing, commands: Commands): TemplateResult {
-  const showCart = () => ring.ui.guard(perform(ring, commands, { do: 'show-cart' }));
+  const open = () => ring.ui.guard(showCart(ring));
   // A visitor who has come from the whiteboard finds the way back.
-  const back = html`<button class="btn" @click=${showCart}>Back to the whiteboard</button>`;
+  const back = html`<button class="btn" @click=${open}>Back to the whiteboard</button>`;
   return html`${problems(ring, commands)} ${countdowns(ring, commands)}
     ${transportTable(ring.transports.rates(), hasManual(ring.ui))} ${ring.visit.isShop ? nothing : back}`;
 }

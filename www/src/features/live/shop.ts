@@ -3,9 +3,7 @@
 import { html, nothing } from 'lit';
 import { EXPIRED } from '../../live/acting/shoppers';
 import { CARTS, isCartKey } from '../../live/observing/carts';
-import { labelOf } from '../../narrator/first-words';
 import { sentenceOf } from '../../narrator/sentences';
-import type { Statement } from '../../narrator/statements';
 import { pendingRemovalText } from '../../ports/real/confirmations';
 import type { RealPort } from '../../ports/real/port';
 import type { Prompt } from '../../state/shop/situation';
@@ -13,21 +11,10 @@ import { shortened } from '../../state/text';
 import type { KeyForm } from '../../ui/key-form/key-form';
 import type { Card, Hosts } from '../../ui/shop/shop-page';
 import { cardsOf } from './cards';
-import { blackoutOf, narrationOf, perform } from './narration';
+import { blackoutOf } from './narration';
 import { afterRecording } from './recording-words';
 import { activity } from './shop-widgets';
 import { silencePrompt, startBar, stuckPrompt } from './start-prompt';
-
-/** These say why there is no ring to shop in. */
-const OVERRULING: readonly Statement['is'][] = [
-  'connecting',
-  'searching',
-  'disconnected',
-  'refused',
-  'suspended',
-  'no-ring',
-  'not-founded',
-];
 
 const NO_SHOPPERS = 'No shoppers are running.';
 
@@ -62,8 +49,7 @@ export class ShopHosts implements Hosts {
   /** Returns the confirmation that an action waits for. */
   question(): Prompt | undefined {
     const { question, cancel } = this.port.confirmations;
-    const { caption: text = '', action } =
-      question ?? blackoutOf(this.port.ring, this.port.commands) ?? {};
+    const { caption: text = '', action } = question ?? blackoutOf(this.port) ?? {};
     if (!action) return undefined;
     const offer = { label: action.label, act: () => this.port.ring.ui.guard(action.run()) };
     return {
@@ -74,22 +60,18 @@ export class ShopHosts implements Hosts {
   }
 
   #connection(): Prompt | undefined {
-    const { statement, action } = narrationOf(this.port.ring, this.port.commands);
-    if (action && (statement.is === 'not-started' || statement.is === 'removal-waits')) {
-      const act = () =>
-        this.port.ring.ui.guard(perform(this.port.ring, this.port.commands, action));
-      const offer = { label: labelOf(action), act };
-      return this.#stuckStart() ?? { text: sentenceOf(statement), offer, aside: nothing };
-    }
-    if (statement.is === 'starting') {
-      const aside = startBar(this.port.ring.startProgress);
-      return this.#stuckStart() ?? { text: sentenceOf(statement), waiting: 'Waiting…', aside };
-    }
-    if (!OVERRULING.includes(statement.is)) return this.port.powerCuts.move() ?? this.#stuckStart();
-    const act = this.chooseSize && (() => this.chooseSize?.());
-    const [offer = act && { label: 'Start over', act }] =
-      statement.is === 'no-ring' ? this.port.repairs() : [];
-    return { text: sentenceOf(statement), offer, waiting: 'Waiting…', aside: nothing };
+    const { port, chooseSize } = this;
+    const { statement, remedy, since_ms } = port.status ?? {};
+    const isTold = statement && (since_ms === undefined || statement.is === 'removal-waits');
+    if (!isTold) return port.powerCuts.move() ?? this.#stuckStart();
+    const text = sentenceOf(statement);
+    const isStart = statement.is === 'starting' || statement.is === 'not-started';
+    const repair = remedy && { label: remedy.label, act: () => port.act(remedy.commands) };
+    const restart =
+      !isStart && chooseSize ? { label: 'Start over', act: () => chooseSize() } : undefined;
+    const offer = (statement.is === 'no-ring' ? port.repairs()[0] : repair) ?? restart;
+    const aside = statement.is === 'starting' ? startBar(port.ring.startProgress) : nothing;
+    return (isStart && this.#stuckStart()) || { text, offer, waiting: 'Waiting…', aside };
   }
 
   #stuckStart(): Prompt | undefined {

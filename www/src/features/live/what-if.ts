@@ -1,12 +1,13 @@
 /** The kill of a real coordinator in the middle of a write: its offer, and what it has shown. */
 
-import type { Commands } from '../../live/acting/commands';
 import { canHold } from '../../live/acting/ring-hold';
 import { isWatched } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
 import { Cart } from '../../narrator/cart';
-import type { Narration, Statement } from '../../narrator/statements';
+import type { RingNarration } from '../../narrator/narrator';
+import type { Statement } from '../../narrator/statements';
 import type { Question } from '../../ports/real/confirmations';
+import type { RealPort } from '../../ports/real/port';
 import { listOf } from '../../state/name-lists';
 import { perform } from './narration';
 
@@ -15,21 +16,21 @@ const AT_REST: readonly Statement['is'][] = ['placement', 'stored', 'handed-off'
 
 /** Returns the first minute's what-if, if the ring is whole and can be held. */
 export function whatIfOffer(
-  ring: LiveRing,
-  commands: Commands,
-  { statement, action }: Narration,
+  port: RealPort,
+  { statement, action }: RingNarration,
 ): Question['action'] | undefined {
-  const { run, members, client } = ring;
+  const { ring, commands } = port;
+  const { run, members } = ring;
+  const isAtRest = statement && AT_REST.includes(statement.is);
   const isWhole = members.every((it) => it.state === 'up' && !isWatched(it)) && canHold(ring);
-  if (!run.snap || run.snap.ring.n < 2 || !action || !isWhole || !AT_REST.includes(statement.is))
-    return undefined;
-  const cart = new Cart(run, run.snap, client.requests);
+  if (!run.snap || run.snap.ring.n < 2 || !action || !isWhole || !isAtRest) return undefined;
+  const cart = new Cart(run, run.snap);
   const node = cart.coordinator(cart.nodes('up'));
   if (!node) return undefined;
   const inMidAir = () => commands.fault(node, 'kill');
   return {
     label: `What if ${node} dies during a write?`,
-    run: () => perform(ring, commands, cart.add(node), { inMidAir }),
+    run: () => perform(port, cart.add(node), { inMidAir }),
   };
 }
 

@@ -2,6 +2,7 @@
 
 import type { GetForm } from '../../../shared/generated/scenario.ts';
 import type { ScenarioJson } from '../../state/content/scenarios';
+import { REQUEST_NOUNS } from '../../state/request-names';
 import { count } from '../../state/text';
 
 export type Line = NonNullable<ScenarioJson['script']>[number];
@@ -92,7 +93,7 @@ export const requestsOf = (question: Question): Request[] => searched(question).
 
 /** For example "Ann’s write", or "the read". */
 export function requestName({ verb, body }: Named): string {
-  const what = { put: 'write', get: 'read', delete: 'delete' }[verb];
+  const what = REQUEST_NOUNS[verb];
   return body.client ? `${body.client}’s ${what}` : `the ${what}`;
 }
 

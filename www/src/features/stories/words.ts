@@ -1,9 +1,9 @@
 /** The phrases that all stories share: lists of nodes, the contents of carts, and causes. */
 
-import { listed } from '../../../shared/prose.ts';
 import { type Contents, contentsText } from '../../narrator/steps';
 import { FAULTS, type FaultKind, isFault, type Phrase } from '../../state/faults';
 import { groupsOf } from '../../state/groups';
+import { listOf } from '../../state/name-lists';
 import { markNode } from '../../state/node-marks';
 import { isShopCart } from '../../state/shop/scenario';
 import { shortened } from '../../state/text';
@@ -14,11 +14,7 @@ import type { Moment } from './story';
 
 const NAMES_MAX = 12;
 
-export function list(items: readonly string[]): string {
-  const shown =
-    items.length > NAMES_MAX ? [...items.slice(0, 5), `${items.length - 5} others`] : items;
-  return listed(shown);
-}
+export const list = (items: readonly string[]): string => listOf(items, NAMES_MAX);
 
 export const sentences = (...parts: (string | false | undefined)[]): string =>
   parts.filter(Boolean).join(' ');

@@ -4,13 +4,10 @@ import type { Command } from '../../engine/actions';
 import { lastsAt } from '../../engine/actions';
 import { membersIn, runningIn } from '../../engine/members';
 import type { RunAction } from '../../engine/types';
-import { type BoardStatement, narrateBoard, placementOf } from '../../narrator/whiteboard';
-import {
-  boardSentence,
-  quorumSentence,
-  replayedSentence,
-  undoneSentence,
-} from '../../narrator/whiteboard-words';
+import { placementOf } from '../../narrator/latest-action';
+import { narrate } from '../../narrator/narrator';
+import { boardSentenceOf } from '../../narrator/sentences';
+import type { Statement } from '../../narrator/statements';
 import { CART } from '../../state/content/scenarios';
 import { faultOf, HEAL } from '../../state/faults';
 import { CommandQueue } from '../../state/guide/queue';
@@ -22,6 +19,7 @@ import type { CardBoard, Draft } from '../../ui/key-form/key-client';
 import { KeyForm } from '../../ui/key-form/key-form';
 import { freeName } from '../../ui/names';
 import { SMALL_RING } from '../../ui/tint';
+import { quorumSentence, replayedSentence, undoneSentence } from './notes';
 
 export const CLIENTS = ['Ann', 'Bob'] as const;
 
@@ -165,8 +163,8 @@ export class Board {
     return { key, value: typeof known === 'string' ? known : FIRST_VALUES[client], via: '' };
   }
 
-  get statement(): BoardStatement | undefined {
-    return narrateBoard(this.ring, this.keys);
+  get statement(): Statement | undefined {
+    return narrate(this.ring).statement;
   }
 
   /** Tells of the latest change, if that was no action of the run. */
@@ -178,10 +176,7 @@ export class Board {
 
   /** The caption, with its nodes marked. */
   get sentence(): string {
-    const { note } = this;
-    if (note) return note;
-    const { statement } = this;
-    return statement ? boardSentence(this.ring.run, statement) : '';
+    return this.note ?? boardSentenceOf(this.statement, this.ring.run);
   }
 
   /** What ends the lasting faults with one click. */
@@ -219,7 +214,7 @@ export class Board {
     this.showKey(key);
     this.#tell(() => {
       const placement = run.snap && ui.selection.key === key && placementOf(run.snap);
-      return placement ? boardSentence(run, placement) : undefined;
+      return placement ? boardSentenceOf(placement, run) : undefined;
     });
   }
 

@@ -2,6 +2,7 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
+import type { KeyView } from '../../engine/types';
 import { keyLabel } from '../../ui/key-form/key-result';
 import { markIcon } from '../../ui/marks';
 import { nodeTag } from '../../ui/node-tag';
@@ -17,6 +18,7 @@ const ICONS = {
   current: markIcon('running'),
   stale: markIcon('stale'),
   siblings: markIcon('siblings'),
+  'lacks a sibling': markIcon('stale'),
   deleted: sign('tomb'),
   hint: markIcon('hint'),
   /** A replica that stores nothing of the key. */
@@ -34,12 +36,13 @@ export interface Stores {
 }
 
 /** The ring's cards make the same statements, so the two cannot disagree. */
-function cellOf({ role, state, versions }: CopyStatement): Cell | undefined {
+function cellOf({ role, state, versions }: CopyStatement, { alive }: KeyView): Cell | undefined {
   if (role.is === 'hint') return 'hint';
   if (state === 'unknown') return 'unknown';
   if (state === 'missing') return role.is === 'replica' ? 'empty' : undefined;
   if (state === 'stale') return 'stale';
-  if (state === 'concurrent') return 'siblings';
+  if (state === 'concurrent')
+    return versions.length < alive.length ? 'lacks a sibling' : 'siblings';
   return versions.every(({ deleted }) => deleted) ? 'deleted' : 'current';
 }
 
@@ -49,7 +52,7 @@ export function storesOf(board: Board): Stores {
     const view = board.ring.viewOf(key);
     const cells = new Map<string, Cell>();
     for (const copy of view ? copyStatements(run, view) : []) {
-      const cell = cellOf(copy);
+      const cell = view && cellOf(copy, view);
       if (cell) cells.set(run.nodeName(copy.node), cell);
     }
     return { key, cells };
@@ -67,10 +70,11 @@ export function storesTable(board: Board): TemplateResult {
   const heading = (name: string) => {
     const index = run.nodeIndex(name);
     const isOpen = ui.selection.node === index;
-    const isDown = run.snap?.state.nodes[name]?.state === 'crashed';
+    const { state } = run.snap?.state.nodes[name] ?? {};
+    const mark = state ? state === 'crashed' && markIcon('down') : ICONS.unknown;
     return html`<th scope="col"><button aria-pressed=${isOpen} aria-label="Inside ${name}"
       @click=${() => board.openNode(isOpen ? -1 : index)}
-      >${nodeTag(run, name)}${isDown ? markIcon('down') : nothing}</button></th>`;
+      >${nodeTag(run, name)}${mark || nothing}</button></th>`;
   };
   const cell = (state?: Cell) =>
     html`<td>${state ? html`${ICONS[state]}<span class="unseen">${state}</span>` : nothing}</td>`;

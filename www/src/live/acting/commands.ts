@@ -118,8 +118,8 @@ export class Commands {
       if (!clock && ring.held) await ring.held.end('request');
       return this.#reports.call(node.id, 'request', sent, REQUEST_TIMEOUT_MS, clock);
     });
-    ring.ui.changed();
-    return { op, done: done.then(() => ring.ui.changed()) };
+    ring.update();
+    return { op, done: done.then(() => ring.update()) };
   }
 
   /** Only a timestamp lets a tombstone supersede a version that the delete's read has not seen. */
@@ -172,7 +172,8 @@ export class Commands {
 
   /** Like `restart`. The nodes that have to start here do so together. */
   async restartAll(names: readonly string[]): Promise<void> {
-    const stored = this.#ring.members.flatMap((one) => (this.canAdopt(one) ? one.name : []));
+    const closed = this.#ring.members.flatMap((one) => (this.canAdopt(one) ? one.name : []));
+    const stored = [...closed, ...this.#local.failed];
     const adopted = names.filter((name) => stored.includes(name));
     const others = names.filter((name) => !adopted.includes(name));
     await Promise.all([adopted[0] && this.adopt(adopted), ...others.map((it) => this.restart(it))]);

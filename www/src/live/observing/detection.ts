@@ -24,7 +24,7 @@ interface WatchedRing {
   /** Whether the picture is the one of Ann's cart. */
   readonly isNarrated: boolean;
   /** Whether the whiteboard needs the nodes' exchanges and heartbeats anyway. */
-  readonly drawsGossip: boolean;
+  readonly hasBoard: boolean;
 }
 
 /** The news of a return is drawn for this long. */
@@ -66,7 +66,7 @@ export class LiveDetection {
     const followed = outages.map((outage) =>
       followedOf(outage, observer.opinions(outage.id, outage.from_ms, CART, running), nameOf),
     );
-    observer.askForGossipTables(followed.length > 0 || this.live.drawsGossip);
+    observer.askForGossipTables(followed.length > 0 || this.live.hasBoard);
     reports.keepPolling('detection', !followed.every(isAtRest));
     const [first] = followed;
     const limit_ms = first && limitOf(observer.gossipRules() ?? undefined);

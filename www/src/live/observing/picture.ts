@@ -2,7 +2,6 @@
 
 import { keyHash } from '../../../pkg/dynamo_peer.js';
 import { FrameHead, FrameLost, FrameMessage, FrameNode } from '../../../pkg/frame.js';
-import { UNNAMED_CLIENT } from '../../account/outcome';
 import { HEADER, LAYOUT, STRIDE } from '../../engine/frame';
 import type { News } from '../../engine/news';
 import type { Handoff, NodeState, ShownKey, Snapshot, Spot } from '../../engine/protocol';
@@ -18,6 +17,7 @@ import type {
   RunAction,
   Version,
 } from '../../engine/types';
+import { UNNAMED_CLIENT } from '../../state/clients';
 import { isCartKey } from './carts';
 import { type FormerMember, HOSTS, type Member, partitionOf } from './members';
 import { FLIGHT_MS, type Flight, type Replay, type ShownRequest } from './replay';

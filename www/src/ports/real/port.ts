@@ -1,6 +1,7 @@
 /** The port of a ring of real nodes. All that it tells is from their reports. */
 
 import { keyHash } from '../../../pkg/dynamo_peer.js';
+import type { Timers } from '../../../shared/host/clock';
 import type { Command } from '../../engine/actions';
 import { replicasIn } from '../../engine/members';
 import type { ShownKey } from '../../engine/protocol';
@@ -9,7 +10,6 @@ import { Commands, FAULT_TIME } from '../../live/acting/commands';
 import type { HoldPlan, SendRequest } from '../../live/acting/held-request';
 import { canHold } from '../../live/acting/ring-hold';
 import { isYetToBeShown } from '../../live/board-requests';
-import { BoardRun } from '../../live/board-run';
 import { isCartKey } from '../../live/observing/carts';
 import { ARROW_MS } from '../../live/observing/exchanges';
 import { HOSTS, type Member, partitionOf } from '../../live/observing/members';
@@ -28,6 +28,7 @@ import type {
   RingPort,
   RingRequest,
 } from '../../state/ring-port';
+import type { RingStatus } from '../../state/ring-status';
 import type { RunView } from '../../state/run-store';
 import type { Offer, ShopSituation } from '../../state/shop/situation';
 import { zonesOf } from '../../state/shop/zones';
@@ -37,6 +38,7 @@ import { HoldControls } from './clock';
 import { Confirmations } from './confirmations';
 import { LiveGossip } from './gossip';
 import { type Desktop, PowerCuts } from './power-cuts';
+import { absenceOf, impairmentOf } from './status';
 
 /** The table has no room for more. */
 const OTHER_KEYS_MAX = 8;
@@ -76,10 +78,11 @@ export class RealPort implements RingPort {
   otherKeys: string[] = [];
   /** Whether the nodes had keys of a visitor when the page was loaded. */
   hasEarlierKeys = false;
-  readonly #run: BoardRun;
-  #isOutdated = true;
+  /** Resolves when the hold of the latest request is over. */
+  hold = Promise.resolve();
   #hasListed = false;
-  #watched: readonly string[] = [];
+  #status = { topic: '', since_ms: 0 };
+  watched: readonly string[] = [];
   #openName = '';
   /** The members and the watched keys' replicas: now, and before the latest join or removal. */
   #placements: { members: string; now: Map<string, string[]>; former?: Map<string, string[]> } = {
@@ -93,16 +96,12 @@ export class RealPort implements RingPort {
     private readonly hooks: PageHooks,
   ) {
     const { desktop, isAtWork = () => ring.stage.isReplaying, onAsked, startOver } = hooks;
-    this.#run = new BoardRun(ring);
     this.commands = new Commands(ring);
     this.clock = new HoldControls(ring, isAtWork);
     this.gossip = new LiveGossip(ring);
     this.confirmations = new Confirmations(ring, this.commands, onAsked);
     this.powerCuts = new PowerCuts(ring, this.commands, desktop);
     this.startOver = startOver && (async () => startOver());
-    ring.ui.on('change', () => {
-      this.#isOutdated = true;
-    });
     ring.ui.on('select', () => this.#onSelect());
     ring.on('reported', () => this.#onReported());
   }
@@ -112,31 +111,27 @@ export class RealPort implements RingPort {
     this.clock.stop();
   }
 
-  /** The shop and a class have screens of their own. */
-  get isShown(): boolean {
-    const { visit, isShop } = this.ring;
-    return !isShop && (visit.kind === 'own' || !visit.isClass);
-  }
-
   get ui(): LiveRing['ui'] {
     return this.ring.ui;
   }
 
   get run(): RunView {
-    return this.isShown && !this.ring.follower.story ? this.#board : this.ring.run;
+    return this.ring.run;
   }
 
-  get #board(): BoardRun {
-    if (this.#isOutdated) {
-      this.#isOutdated = false;
-      this.#run.rebuild([...new Set([this.ui.selection.key, ...this.#watched])].filter(Boolean));
-    }
-    return this.#run;
+  /** An impairment is dated by when it first had its kind and its nodes. */
+  get status(): RingStatus | undefined {
+    const absence = absenceOf(this.ring);
+    const status = absence ?? impairmentOf(this.ring, this.commands);
+    const { is, nodes }: { is?: string; nodes?: string[] } = status?.statement ?? {};
+    const topic = `${is} ${nodes}`;
+    if (topic !== this.#status.topic) this.#status = { topic, since_ms: performance.now() };
+    return absence ?? (status && { ...status, since_ms: this.#status.since_ms });
   }
 
   /** A put with the context of an addition to a class's cart would replace everybody's items. */
   get requests(): readonly OpView[] {
-    const shown = this.isShown ? this.#board.requests : [];
+    const shown = this.run.snap?.ops ?? [];
     return this.ring.client.requests
       .filter(({ item }) => !item)
       .map((op) => (!op.isDirect && shown.find(({ id }) => id === op.id)) || op);
@@ -166,16 +161,14 @@ export class RealPort implements RingPort {
 
   watch(keys: readonly string[]): void {
     const { reports } = this.ring;
-    const isKnown = keys.every((key) => this.#watched.includes(key));
-    this.#watched = keys;
+    const isKnown = keys.every((key) => this.watched.includes(key));
+    this.watched = keys;
     if (reports) reports.furtherKeys = keys;
-    if (isKnown) return;
-    this.#isOutdated = true;
-    this.#refresh();
+    if (!isKnown) this.#refresh();
   }
 
   viewOf(key: string): ShownKey | undefined {
-    if (this.isShown) return this.#board.views.get(key);
+    if (this.ring.hasBoard) return this.ring.stage.views.get(key);
     const { run, client, replay } = this.ring;
     const [latest] = client.requests;
     // Until the picture has shown a request, its cards are those from before.
@@ -208,7 +201,8 @@ export class RealPort implements RingPort {
 
   /** A node reports a key's old replicas until the transfer is over, so the answer waits for that. */
   get formerReplicas(): ReadonlyMap<string, readonly string[]> | undefined {
-    const { snap, views } = this.#board;
+    const { snap } = this.run;
+    const { views } = this.ring.stage;
     const { former } = this.#placements;
     if (!snap || !former) return undefined;
     const all = [...views.values()];
@@ -245,7 +239,7 @@ export class RealPort implements RingPort {
 
   // ── actions ─────────────────────────────────────────────────────────────────────────────────
 
-  /** Resolves once the request has begun. `plan` applies if the ring can be held for it. */
+  /** `plan` applies if the ring can be held for it. */
   async send(given: RingRequest, plan?: HoldPlan): Promise<string> {
     const { key = '', client = '', isDirect } = given;
     const { ring, commands } = this;
@@ -258,17 +252,16 @@ export class RealPort implements RingPort {
     }
     await ring.show(key);
     const op = await new Promise<OpView>((resolve, reject) => {
-      const send: SendRequest = (clock) => {
+      const send = (clock?: Timers): ReturnType<SendRequest> => {
         const sent = commands.request(request, clock);
         resolve(sent.op);
         return sent;
       };
-      if (canHold(ring)) ring.hold(key, send, plan).catch(reject);
-      else resolve(commands.request(request).op);
+      this.hold = canHold(ring) ? ring.hold(key, send, plan) : Promise.resolve(void send());
+      this.hold.catch(reject);
     });
     if (request.via && op.via !== request.via)
       ring.ui.say(`This page has no link to ${request.via}, so ${op.via} took the request.`);
-    ring.update();
     return op.id;
   }
 
@@ -401,8 +394,7 @@ export class RealPort implements RingPort {
   #onSelect(): void {
     const { ring } = this;
     const { key, node } = ring.ui.selection;
-    this.#isOutdated = true;
-    if (!this.isShown || !ring.reports) return;
+    if (!this.ring.hasBoard || !ring.reports) return;
     if (key && key !== ring.reports.key) {
       ring.replay.choose(key);
       ring.ui.guard(ring.show(key));
@@ -417,29 +409,29 @@ export class RealPort implements RingPort {
   #onReported(): void {
     const { ring } = this;
     const { ui, reports } = ring;
-    this.#isOutdated = true;
-    ring.drawsGossip = this.isShown;
-    if (!this.isShown) {
-      this.#watched = [];
+    if (!this.ring.hasBoard) {
+      this.watched = [];
       this.#openName = '';
       ui.picked = null;
       if (reports) Object.assign(reports, { furtherKeys: [], listedNode: undefined });
     }
+    // Reading the status dates it.
+    void this.status;
     // A join or a removal changes the nodes' indices.
     ui.selection = { ...ui.selection, node: ring.run.nodeIndex(this.#openName) };
-    if (!this.isShown) return;
+    if (!this.ring.hasBoard) return;
     if (ring.isSettled && !this.#hasListed) void this.#listKeys();
     this.#notePlacements();
     this.#addKeys(this.run.snap?.ops.slice(0, 1).map(({ key }) => key) ?? []);
     clearTimeout(this.#expiry);
-    // Arrows and unreported requests expire even if no node reports again.
-    const isWaiting = this.requests.some(({ outcome }) => outcome === 'pending');
-    if (isWaiting || ring.exchanges.recent.length > 0)
+    // Arrows expire even if no node reports again.
+    if (ring.exchanges.recent.length > 0)
       this.#expiry = setTimeout(() => ring.update(), ARROW_MS + 1);
   }
 
   #notePlacements(): void {
-    const { snap, views } = this.#board;
+    const { snap } = this.run;
+    const { views } = this.ring.stage;
     if (!snap) return;
     const members = snap.ring.nodes.map(({ name }) => name).join();
     const now = new Map([...views].map(([key, view]) => [key, replicasIn(snap.ring, view)]));

@@ -67,7 +67,7 @@ export class SimulatedPort implements RingPort {
   readonly #history: SimulatedHistory;
   readonly #heartbeats: Lookup<Map<string, KnownHeartbeat>>;
   readonly #formerReplicas: Lookup<Map<string, string[]>>;
-  #watched: readonly string[] = [];
+  watched: readonly string[] = [];
   #receipts: { snap: Snapshot | null; all: Receipt[] } = { snap: null, all: [] };
 
   constructor(private readonly app: App) {
@@ -127,14 +127,14 @@ export class SimulatedPort implements RingPort {
   }
 
   watch(keys: readonly string[]): void {
-    const isKnown = keys.every((key) => this.#watched.includes(key));
-    if (keys.length + this.#watched.length > 0) this.ui.wanted = [...keys];
-    this.#watched = keys;
+    const isKnown = keys.every((key) => this.watched.includes(key));
+    if (keys.length + this.watched.length > 0) this.ui.wanted = [...keys];
+    this.watched = keys;
     if (!isKnown) void this.app.session.pull();
   }
 
   #questions(): Record<string, Question> {
-    return Object.fromEntries(this.#watched.map((key) => [questionName(key), ['key', key]]));
+    return Object.fromEntries(this.watched.map((key) => [questionName(key), ['key', key]]));
   }
 
   viewOf(key: string): KeyView | undefined {
@@ -145,7 +145,7 @@ export class SimulatedPort implements RingPort {
 
   get hasUnwatchedKeys(): boolean {
     return Object.values(this.run.snap?.state.nodes ?? {}).some(({ keys = {} }) =>
-      Object.keys(keys).some((key) => !this.#watched.includes(key)),
+      Object.keys(keys).some((key) => !this.watched.includes(key)),
     );
   }
 
@@ -223,7 +223,7 @@ export class SimulatedPort implements RingPort {
   get formerReplicas(): ReadonlyMap<string, readonly string[]> | undefined {
     const change = this.run.actions.findLast(changesMembership);
     if (!change) return undefined;
-    const keys = this.#watched;
+    const keys = this.watched;
     const from_ms = Math.max(0, change.from_ms - ROUNDING_MS / 10);
     const read = async (): Promise<Map<string, string[]>> => {
       const views = keys.map((key) => ['key', key] as const);

@@ -1,12 +1,8 @@
 import { expect, test } from 'vitest';
-import type { ClassNode } from '../../state/classroom';
-import {
-  type Absence,
-  Attendance,
-  type CartFacts,
-  eventCaption,
-  restCaption,
-} from './ring-caption';
+import type { ClassNode } from '../state/classroom';
+import { Attendance, type CartFacts, eventOf, restOf } from './class';
+import { sentenceOf } from './sentences';
+import type { Absence } from './statements';
 
 const TEA = { clock: {}, value: 'tea' };
 const CART: CartFacts = {
@@ -25,7 +21,8 @@ function narrator() {
   const attendance = new Attendance();
   return (absent: Record<string, Absence>, cart: Partial<CartFacts> = {}, nodes = NODES) => {
     attendance.update(nodes, ({ name }) => absent[name]);
-    return eventCaption(nodes, { ...CART, ...cart }, attendance);
+    const event = eventOf(nodes, { ...CART, ...cart }, attendance);
+    return event ? sentenceOf(event) : '';
   };
 }
 
@@ -37,9 +34,9 @@ test('the caption follows a lock, a hint and the recovery', () => {
     'K1 is asleep. 1 of 3 nodes suspects it. It is a replica of the cart.',
   );
   expect(caption({ K1: 'asleep' }, { hints })).toContain(
-    'K3 stores a hinted replica of the cart until K1 recovers.',
+    'K3 stores a hinted replica until K1 recovers.',
   );
-  expect(caption({}, { hints })).toContain('for K1, and will hand it off.');
+  expect(caption({}, { hints })).toContain('K3 has a hinted replica to deliver to K1.');
   expect(caption({}, { isCurrent: () => false })).toMatch(/^K1 is back.*stale/);
   expect(caption({})).toMatch(/^K1 is back.*up to date/);
 });
@@ -52,7 +49,7 @@ test('the caption stays with the replicas, whoever else comes and goes', () => {
   caption({ K1: 'silent' });
   expect(caption({ K1: 'silent', K3: 'gone' })).toMatch(/^K1 does not respond. 1 of 2/);
   expect(caption({ K1: 'silent', K2: 'asleep' }, { hints: [{ holder: 'K3', owner: 'K2' }] })).toBe(
-    '2 of the cart’s 3 replicas are away: K1 and K2. K3 stores a hinted replica of the cart.',
+    '2 of the cart’s 3 replicas are away: K1 and K2. K3 stores a hinted replica until K2 recovers.',
   );
   expect(caption({ K2: 'asleep', K3: 'gone' })).toMatch(/^K2 is asleep/);
   expect(caption({})).toMatch(/^K2 is back/);
@@ -64,7 +61,7 @@ test('a device that does not poll every node counts no suspicions', () => {
 });
 
 test('a healthy ring names its siblings, or a phone whose lock would matter', () => {
-  expect(narrator()({}, { newest: [TEA, TEA] })).toContain('2 siblings');
-  expect(restCaption(4, CART)).toContain('Lock phone K1');
-  expect(restCaption(4, { ...CART, newest: [] })).toContain('Add an item');
+  expect(narrator()({}, { newest: [TEA, TEA] })).toContain('2 concurrent versions');
+  expect(sentenceOf(restOf(4, CART, 'W'))).toContain('Lock phone K1');
+  expect(sentenceOf(restOf(4, { ...CART, newest: [] }, 'W'))).toContain('Add an item');
 });

@@ -1,0 +1,118 @@
+// The whiteboard on either engine, with what its nodes really store.
+
+import { Sim } from '../../www/pkg/dynamo_playground.js';
+import { seenIn, Witness } from '../../www/src/account/oracle-witness.test-support';
+import { Board } from '../../www/src/features/whiteboard/board';
+import { openBoard } from '../../www/src/features/whiteboard/test-support';
+import { LiveRing } from '../../www/src/live/ring';
+import { restoreWhiteboard } from '../../www/src/state/whiteboard-runs';
+import { Thread } from '../stack/scheduler.mjs';
+import { cutPower, reload } from './shop.mjs';
+import { truthOf } from './simulation.mjs';
+import { settingsOf, withVisit } from './visit.mjs';
+
+/** The longest time for which the picture of real nodes may be behind. It shows a request slowly. */
+export const LAG_MS = 60_000;
+
+export const isAtRest = ({ ring }) => !ring.holding && !ring.replay.isRunning;
+
+/** Connects a whiteboard to a visit, as the page does. */
+function connectBoard(one) {
+  const { ring, port } = one;
+  return one.run('open the whiteboard', () => {
+    one.board = new Board(port);
+    const update = () => one.board.update({ followsRequests: false, needsKey: false });
+    ring.on('reported', update);
+    ring.ui.on('select', update);
+    ring.update();
+  });
+}
+
+export const withBoard = (options, act) =>
+  withVisit(
+    { seed: 0, hosts: 'worker', hasLetterTokens: true, settings: settingsOf(0), ...options },
+    (one) => connectBoard(one).then(() => act(one, one.board)),
+  );
+
+/** A second simulator runs the whiteboard's scenario from its start. */
+function replayedTruth({ kept, frame }, key) {
+  const sim = new Sim(kept);
+  sim.seek(frame.now);
+  const snap = { state: sim.state(), ring: sim.ring(), key: sim.key(key), ops: sim.ops() };
+  const seen = seenIn(sim, key);
+  const restarted = new Set(seen.actions.flatMap(({ nodes }) => nodes));
+  const truth = { ...truthOf(snap, sim.settings().versioning), restarted };
+  sim.free();
+  return { ...truth, witness: (request, ring) => new Witness({ ...seen, ring }, request?.id) };
+}
+
+/**
+ * Each calls `visit` with a page. Its `settle` returns whether a check has come true in the time
+ * that the engine's picture may lag. `closeTab` is absent if no node can run in another tab.
+ */
+export const BOARDS = {
+  async simulated({ n }, visit) {
+    let tab = await openBoard();
+    await tab.board.reshape({ n });
+    await visit({
+      get board() {
+        return tab.board;
+      },
+      run: (_, act) => Promise.resolve(act()).then(tab.settle),
+      pass: (ms) => tab.wait(ms),
+      settle: async (isTrue) => isTrue(),
+      truth: (key) => replayedTruth(tab.app.run, key),
+      async reload() {
+        const { kept, frame } = tab.app.run;
+        tab.app.session.stop();
+        tab = await openBoard();
+        await restoreWhiteboard(tab.app, JSON.parse(kept), frame.now);
+      },
+    });
+    tab.app.session.stop();
+  },
+
+  real: ({ seed, n, hosts }, visit) =>
+    withBoard(
+      { seed, hosts, settings: { ...settingsOf(0), n, r: Math.min(2, n), w: Math.min(2, n) } },
+      (first) => {
+        let one = first;
+        const { world } = one;
+        const { scheduler } = world;
+        async function closeTab() {
+          const thread = new Thread(scheduler, 'other tab');
+          thread.session = 'other';
+          const join = { kind: 'join', link: one.ring.link, isClass: false };
+          const { value: other } = await scheduler.settle(
+            thread.run(() => new LiveRing(join, () => {})),
+          );
+          await scheduler.until(() => one.ring.member(other.ownName)?.state === 'up', 20_000, 100);
+          await scheduler.pass(10_000);
+          cutPower(world, () => thread.end());
+          // The page can only tell that the node has stopped responding.
+          one.faults.add(`pause ${other.ownName}`);
+          await scheduler.pass(10_000);
+        }
+        return visit({
+          get board() {
+            return one.board;
+          },
+          get isFull() {
+            return world.isFull;
+          },
+          run: (what, act) => one.run(what, act),
+          pass: (ms) => scheduler.pass(Math.max(ms, 100)),
+          settle: (isTrue) => scheduler.until(() => isAtRest(one) && isTrue(), LAG_MS, 500),
+          onCut(side) {
+            one.side = side;
+          },
+          truth: (key, hidden) => one.truth(key, hidden),
+          closeTab: hosts === 'worker' ? closeTab : undefined,
+          async reload() {
+            one = Object.assign(await reload(one), { log: one.log });
+            await connectBoard(one);
+          },
+        });
+      },
+    ),
+};

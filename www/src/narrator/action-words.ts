@@ -1,0 +1,176 @@
+/** Puts the statements about a request, a fault or a change of members into words. */
+
+import { plural } from '../../shared/prose.ts';
+import type { Copies } from '../account/copies';
+import type { Value } from '../engine/types';
+import { clientOf, requestText, subjectOf } from '../state/clients';
+import { listOf } from '../state/name-lists';
+import { markNode, nodeList, withVerb } from '../state/node-marks';
+import { quorumText } from '../state/request-names';
+import type { RunView } from '../state/run-store';
+import { count, shortened, valueText } from '../state/text';
+import { routing } from './detection-words';
+import { placementOf } from './first-words';
+import { successText } from './outcome';
+import type { KeyHint, KeyMove, Of } from './statements';
+
+export type Names = Pick<RunView, 'keyName'>;
+
+const TEXT_CHARS_MAX = 24;
+/** More moves than these are told without their nodes. */
+const DETAILED_MOVES_MAX = 3;
+
+export const keyText = (names: Names, key: string): string =>
+  shortened(names.keyName(key), TEXT_CHARS_MAX);
+
+const quoted = (value?: Value): string => `“${shortened(valueText(value), TEXT_CHARS_MAX)}”`;
+
+const keyList = (names: Names, keys: readonly string[]): string =>
+  listOf([...new Set(keys)].map((key) => keyText(names, key)));
+
+const sentences = (...all: (string | false | undefined)[]): string => all.filter(Boolean).join(' ');
+
+/** With zones, a key's replicas may skip a node. A removed replica keeps its place for a while. */
+export function placement(
+  { n, key = '', replicas, hasZones }: Of<'placement'>,
+  names: Names,
+): string {
+  if (!replicas) return placementOf(n);
+  const subject = `The key ${keyText(names, key)}`;
+  if (replicas.length < n) {
+    const present = replicas.length > 0 ? `${nodeList(replicas)}, and ` : '';
+    return `${subject} belongs on ${present}${count(n - replicas.length, 'node')} to which it has yet to move.`;
+  }
+  const rule = `, the first ${plural(n, 'node')} clockwise from its hash`;
+  return `${subject} belongs on ${nodeList(replicas)}${hasZones ? '' : rule}.`;
+}
+
+export function pending(statement: Of<'pending'>, names: Names): string {
+  const { request, stage, need, route, subject } = statement;
+  if (route) return routing(route);
+  const node = markNode(statement.node);
+  const key = subject ? '' : ` of ${keyText(names, request.key)}`;
+  const what = requestText(request) + key;
+  return {
+    sent: `${subjectOf(request)}${key} is on its way to ${node}.`,
+    forwarding: `${node} has received ${what}, and forwards it.`,
+    coordinating: `${node} coordinates ${what}, and waits for ${quorumText(request.kind, need)} ${plural(need, 'response')}.`,
+    stopped: `${node} has stopped, and ${what} has no response yet.`,
+    restarted: `${node} has restarted, and has forgotten ${what}. The client waits.`,
+  }[stage];
+}
+
+function copiesText({ nodes, hints }: Copies, what: string): string {
+  const holders = [...new Set(hints.map(({ holder }) => holder))];
+  const owners = nodeList([...new Set(hints.map(({ owner }) => owner))]);
+  const hinted = `${withVerb(holders, 'keeps a hint', 'keep hints')} for ${owners}`;
+  const parts = [
+    nodes.length > 0 && `${withVerb(nodes, 'stores', 'store')} ${what}`,
+    hints.length > 0 && hinted,
+  ];
+  return `${parts.filter(Boolean).join(', and ')}.`;
+}
+
+export function saved(statement: Of<'saved'>, names: Names): string {
+  const { request, responders, copies, siblings, replaced, discarded } = statement;
+  const heard = successText({ request, keyName: keyText(names, request.key), responders });
+  if (!copies) return heard;
+  const [loss] = discarded;
+  if (loss) {
+    const what = loss.value === null ? 'delete' : `write of ${quoted(loss.value)}`;
+    return `${heard} But the acknowledged ${what} is lost: a write that had not seen it replaced it.`;
+  }
+  return sentences(
+    heard,
+    copiesText(copies, request.kind === 'delete' ? 'its tombstone' : 'it'),
+    siblings > 1 && `The key now has ${siblings} concurrent versions, or siblings.`,
+    siblings === 1 && replaced > 1 && `It replaces the ${replaced} siblings.`,
+  );
+}
+
+export function read({ request, responders, updated }: Of<'read'>, names: Names): string {
+  const { versions, stale } = request;
+  const isEmpty = versions.every(({ deleted }) => deleted);
+  const hasSiblings = !isEmpty && versions.length > 1;
+  const value = hasSiblings ? `${versions.length} siblings` : quoted(versions[0]?.value);
+  // Of several responders, some may have had an older version.
+  const heard = responders.length > 1 ? `: ${nodeList(responders)} responded` : '';
+  const source = responders.length === 1 ? ` from ${nodeList(responders)}` : heard;
+  const subject = `${subjectOf(request)} of ${keyText(names, request.key)}`;
+  return sentences(
+    `${subject} returned ${isEmpty ? 'nothing' : value}${source} (${quorumText(request.kind, request.need)}).`,
+    stale && 'That is stale: it misses a write that had already succeeded.',
+    !stale && hasSiblings && `They are concurrent, so ${clientOf(request)} must merge them.`,
+    updated.length > 0 && `Read repair sends ${nodeList(updated)} the newer data.`,
+  );
+}
+
+export function down(
+  { node, hasLostDisk, isSuspected, lostKeys }: Of<'down'>,
+  names: Names,
+): string {
+  const failure = `${markNode(node)} is down${hasLostDisk ? ' and has lost its disk' : ''}`;
+  return sentences(
+    isSuspected
+      ? `${failure}. Each running node has decided by itself to suspect it.`
+      : `${failure}, but nobody is told. Each node has to notice its silence.`,
+    lostKeys.length > 0 && `Acknowledged data of ${keyList(names, lostKeys)} is lost.`,
+  );
+}
+
+export function partition({ from, to, isOneWay }: Of<'partition'>): string {
+  if (from.length === 0 || to.length === 0)
+    return 'One side of the network partition has no member left.';
+  if (isOneWay) return `The network drops all messages from ${nodeList(from)} to ${nodeList(to)}.`;
+  const [fewer, more] = from.length <= to.length ? [from, to] : [to, from];
+  return (
+    `A network partition separates ${nodeList(fewer)} from ${nodeList(more)}. ` +
+    'Clients can still reach both sides.'
+  );
+}
+
+function hintsText(names: Names, hints: readonly KeyHint[], one: string, many: string): string {
+  const holders = [...new Set(hints.map(({ holder }) => holder))];
+  const keys = hints.map(({ key }) => key);
+  const what = plural(hints.length, 'a hinted replica', 'hinted replicas');
+  return `${withVerb(holders, one, many)} ${what} of ${keyList(names, keys)}.`;
+}
+
+export function recovery(statement: Of<'recovery'>, names: Names): string {
+  const { node, hasOtherFaults, suspecters, waiting, delivered } = statement;
+  const ended = hasOtherFaults ? 'That fault has ended' : 'All faults have ended';
+  const opening = node ? `${markNode(node)} is back` : ended;
+  const suspicion = withVerb(suspecters, 'still suspects', 'still suspect');
+  return sentences(
+    suspecters.length > 0
+      ? `${opening}, but ${suspicion} ${node ? 'it' : 'a running node'}.`
+      : `${opening}, and nobody suspects ${node ? 'it' : 'a running node'}.`,
+    waiting.length > 0
+      ? hintsText(names, waiting, 'has yet to deliver', 'have yet to deliver')
+      : delivered.length > 0 && hintsText(names, delivered, 'has delivered', 'have delivered'),
+  );
+}
+
+function moveText(names: Names, { key, from, to, isStranded }: KeyMove): string {
+  const name = keyText(names, key);
+  if (isStranded && to)
+    return `${name} now belongs on ${markNode(to)}, but no running node has a copy to send`;
+  if (from && to) return `a replica of ${name} moves from ${markNode(from)} to ${markNode(to)}`;
+  return to ? `${name} gains a replica on ${markNode(to)}` : `${name} loses a replica`;
+}
+
+export function membership(
+  { is, node, side, moves, hasOtherKeys }: Of<'join' | 'leave'>,
+  names: Names,
+): string {
+  const where = side?.length ? ` on the partition’s side of ${nodeList(side)}` : '';
+  const change = `${markNode(node)} ${is === 'join' ? 'joins' : 'leaves'} the ring${where}`;
+  if (!moves) return `${change}.`;
+  if (moves.length === 0) return `${change}. No key${hasOtherKeys ? ' in the table' : ''} moves.`;
+  const keys = moves.map(({ key }) => keyText(names, key));
+  const told =
+    moves.length > DETAILED_MOVES_MAX
+      ? `these keys change replicas: ${keys.join(', ')}`
+      : listOf(moves.map((move) => moveText(names, move)));
+  return `${change}. ${hasOtherKeys ? 'In the table,' : 'So'} ${told}.`;
+}
