@@ -19,6 +19,7 @@ import {
   type Outage,
   outagesOf,
 } from '../state/detection';
+import { isInFlight } from '../state/in-flight';
 import { AHEAD_MS, type Engine } from '../state/outlook/outlook';
 import type { RunView } from '../state/run-store';
 import { Cart } from './cart';
@@ -169,4 +170,4 @@ export const hasTimePassed = ({ from_ms }: Pick<Outage, 'from_ms'>, now: number)
   now > from_ms + COMMAND_MS;
 
 const hitsRequest = ({ from_ms }: Outage, cart: Cart): boolean =>
-  cart.snap.ops.some((op) => op.started_ms < from_ms && cart.wasInFlight(op, from_ms));
+  cart.snap.ops.some((op) => op.started_ms < from_ms && isInFlight(op, from_ms, cart.run.settings));

@@ -13,8 +13,8 @@ import { nextBeat } from '../state/outlook/play';
 import { Cart } from './cart';
 import { CartGossip, hasTimePassed, type Passage, passageKill } from './cart-gossip';
 import { afterLostDisk, returning, withDetection, withTimeouts } from './detection';
+import { narrateFirstMinute } from './disturbance';
 import type { Narration } from './statements';
-import { narrateFirstMinute } from './tour';
 
 /** A passage plays in this many slices, of a second on the screen each. */
 const PASSAGE_SECONDS = 6;

@@ -6,7 +6,7 @@ import type { OpView } from '../engine/types';
 import { CART } from '../state/content/scenarios';
 import type { RunView } from '../state/run-store';
 import { Cart } from './cart';
-import { workOf } from './key-state';
+import { progressOf } from './pending';
 
 const version = (value: string, id = value) => ({ id, value, clock: {} });
 const DELETED = { id: 'tombstone', deleted: true, clock: { A: 9 } };
@@ -134,7 +134,7 @@ test.each([
   [{ via: 'A', outcome: 'ok', answers: [{}, {}] }, {}],
   [{ via: 'A', outcome: 'timeout', answers: [{}] }, {}],
 ])('the work on a request with %j is %j', (fields, expected) => {
-  const work = workOf(cartWith([op('Ann', 'put', 1, '', { outcome: 'pending', ...fields })]));
+  const work = progressOf(cartWith([op('Ann', 'put', 1, '', { outcome: 'pending', ...fields })]));
   if (Object.keys(expected).length === 0) expect(work).toBeUndefined();
   else expect(work).toMatchObject(expected);
 });
@@ -148,5 +148,5 @@ test.each([
 ])('after a %s of %s at %i ms, a request of 1 ms through A is %s', (kind, node, from_ms, stage) => {
   const pending = op('Ann', 'put', 1, '', { outcome: 'pending', via: 'A', coordinator: 'A' });
   const actions = [{ kind, nodes: [node], from_ms, to_ms: from_ms + 0.5 }];
-  expect(workOf(cartWith([pending], [], { actions }))).toMatchObject({ stage, node: 'A' });
+  expect(progressOf(cartWith([pending], [], { actions }))).toMatchObject({ stage, node: 'A' });
 });

@@ -1,17 +1,49 @@
-/** Decides whether a fault has departed from the first minute's script, and hit a request. */
+/** Replaces the tour's statement by an account if a fault has hit a request. Load it after the first paint. */
 
 import { nodeHitBy } from '../engine/members';
+import type { Snapshot } from '../engine/protocol';
 import type { OpView, RunAction } from '../engine/types';
-import type { Cart } from './cart';
+import { isInFlight } from '../state/in-flight';
+import type { Outlook } from '../state/outlook/outlook';
+import type { RunView } from '../state/run-store';
+import { Cart } from './cart';
+import { accountOf } from './key-state';
+import { progressOf } from './pending';
+import type { Narration } from './statements';
+import { firstMinuteOf } from './tour';
 
-export interface Disturbed {
+export function narrateFirstMinute(run: RunView, snap: Snapshot, outlook?: Outlook): Narration {
+  const cart = new Cart(run, snap);
+  const narration = firstMinuteOf(cart, outlook);
+  if (narration.action?.do !== 'continue') return withAccount(narration, cart, outlook);
+  return { ...narration, statement: progressOf(cart) ?? narration.statement };
+}
+
+export function withAccount(
+  { statement, action }: Narration,
+  cart: Cart,
+  outlook?: Outlook,
+): Narration {
+  const { request, node } = disturbedRequest(cart) ?? {};
+  // Only an account knows of other repairs than hinted handoff.
+  const { recoveries = [], gaps = [] } = outlook ?? {};
+  const needsAccount =
+    request ||
+    recoveries.some(({ mechanism }) => mechanism !== 'handoff') ||
+    (gaps.length > 0 && statement.is === 'stale');
+  const told = needsAccount ? accountOf(cart, request, { node }) : statement;
+  if (told.is === 'account') told.facts.outlook = outlook;
+  return { statement: told, action };
+}
+
+interface Disturbed {
   request: OpView;
   /** The node of the fault, if it has just one. */
   node?: string;
 }
 
 /** Returns the latest request, if it needs an account. */
-export function disturbedRequest(cart: Cart): Disturbed | undefined {
+function disturbedRequest(cart: Cart): Disturbed | undefined {
   const [request] = cart.shown;
   if (!request) return undefined;
   const isSinceFault = request.started_ms >= cart.faultAt;
@@ -26,7 +58,7 @@ export function disturbedRequest(cart: Cart): Disturbed | undefined {
   );
   const size = ring.nodes.length;
   const fault = lasting.findLast(
-    (one) => cart.wasInFlight(request, one.from_ms) || hitsCopy(request, one, size),
+    (one) => isInFlight(request, one.from_ms, cart.run.settings) || hitsCopy(request, one, size),
   );
   return fault && { request, node: nodeHitBy(fault, size) || undefined };
 }

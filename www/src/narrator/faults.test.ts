@@ -7,9 +7,9 @@ import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import { FAULTS } from '../state/faults';
 import { openApp } from '../state/test-engine';
 import { CartOutlook } from './cart-outlook';
+import { narrateFirstMinute } from './disturbance';
 import { sentenceOf } from './sentences';
 import { commandsOf } from './statements';
-import { narrateFirstMinute } from './tour';
 
 const NODES = [...'ABCDEF'];
 /** A link takes 40 to 50 ms, so these are during the stores and during their acknowledgements. */

@@ -4,7 +4,6 @@ import type { Hint } from '../account/copies';
 import { type Facts, factsOf } from '../account/facts';
 import { faultAtOf, type NodeState, type ShownKey, type Snapshot } from '../engine/protocol';
 import type { OpView, RunAction, Version } from '../engine/types';
-import { isInFlight } from '../state/in-flight';
 import type { RunView } from '../state/run-store';
 import { includes, makerOf } from '../state/versions';
 import type { Subject } from './statements';
@@ -43,10 +42,6 @@ export class FollowedKey {
     this.own = this.shown.filter(({ client }) => client === subject.client);
     this.faultAt = Math.max(0, faultAtOf(snap));
   }
-
-  /** Whether a request was in flight at a time. */
-  wasInFlight = (request: OpView, at_ms: number): boolean =>
-    isInFlight(request, at_ms, { ...this.run.settings, n: this.snap.ring.n });
 
   /** Returns the names of the nodes in this state. */
   nodes(state: 'up' | 'crashed' | 'paused'): string[] {

@@ -2,41 +2,12 @@
 
 import type { Hint } from '../account/copies';
 import type { Facts } from '../account/facts';
-import { membersIn, replicasIn } from '../engine/members';
-import type { Snapshot } from '../engine/protocol';
+import { membersIn } from '../engine/members';
 import type { OpView, Ring } from '../engine/types';
 import { countedAnswersOf } from '../state/acknowledgements';
 import { strictQuorumName } from '../state/quorum-name';
 import type { FollowedKey } from './followed-key';
 import type { Of, Shortage, Statement, VersionStatement } from './statements';
-
-/** Says where a request is, if it has no outcome yet. */
-export function pendingOf(snap: Snapshot, request: OpView): Of<'pending'> | undefined {
-  const { outcome, kind, via, coordinator, started_ms } = request;
-  if (outcome !== 'pending' || !via) return undefined;
-  const need = request.need || (kind === 'get' ? snap.ring.r : snap.ring.w);
-  const at = (stage: Of<'pending'>['stage'], node = coordinator ?? via): Of<'pending'> => ({
-    is: 'pending',
-    request,
-    node,
-    stage,
-    need,
-  });
-  const stopped = [via, coordinator].find((it) => it && snap.state.nodes[it]?.state !== 'up');
-  if (stopped) return at('stopped', stopped);
-  const hasRestarted = snap.actions.some(
-    (it) =>
-      (it.kind === 'kill' || it.kind === 'erase') &&
-      it.from_ms > started_ms &&
-      it.nodes.includes(via),
-  );
-  if (hasRestarted) return at('restarted', via);
-  if (coordinator) return at('coordinating');
-  const view = snap.key?.key === request.key && snap.key;
-  return at(
-    kind !== 'get' && view && !replicasIn(snap.ring, view).includes(via) ? 'forwarding' : 'sent',
-  );
-}
 
 /** Describes a partition without the nodes that have been removed since. */
 export function partitionOf(ring: Ring, cut: Ring['cuts'][number]): Of<'partition'> {
@@ -46,13 +17,11 @@ export function partitionOf(ring: Ring, cut: Ring['cuts'][number]): Of<'partitio
   return { is: 'partition', from: names(cut.from), to: names(cut.to), isOneWay: cut.one_way };
 }
 
-/** Describes the request or the handoff that is in progress, if there is one. */
+/** Describes the handoff or the replication that is in progress, if there is one. */
 export function workOf(key: FollowedKey): Statement | undefined {
-  const { snap } = key;
-  const { n, cuts } = snap.ring;
+  const { n, cuts } = key.snap.ring;
   const [op] = key.shown;
-  const pending = op && pendingOf(snap, op);
-  if (pending || cuts?.length) return pending;
+  if (cuts?.length) return undefined;
   const due = key.hints.find(({ holder, owner }) => key.isUp(holder) && key.isUp(owner));
   if (due) return { is: 'handoff', ...due };
   const node = op?.coordinator ?? op?.via;

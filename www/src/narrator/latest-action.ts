@@ -11,7 +11,8 @@ import { isInFlight } from '../state/in-flight';
 import { isOfWorkload } from '../state/request-names';
 import type { RingPort } from '../state/ring-port';
 import { includes } from '../state/versions';
-import { partitionOf, pendingOf } from './key-state';
+import { partitionOf } from './key-state';
+import { pendingOf } from './pending';
 import type { KeyMove, Statement } from './statements';
 
 /** Returns nothing until the ring has told enough. */
@@ -55,8 +56,7 @@ class LatestAction {
   #isUp = (node: string): boolean => this.snap.state.nodes[node]?.state === 'up';
 
   #isInFlight(request: OpView, at_ms: number): boolean {
-    const { run } = this.port;
-    return isInFlight(request, at_ms, { ...run.settings, n: this.snap.ring.n });
+    return isInFlight(request, at_ms, { ...this.port.run.settings, n: this.snap.ring.n });
   }
 
   #eventsSince(kind: LogEvent['kind'], from_ms: number): LogEvent[] {

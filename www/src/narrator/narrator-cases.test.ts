@@ -9,10 +9,10 @@ import type { Snapshot } from '../engine/protocol';
 import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import type { RunView } from '../state/run-store';
 import { openApp } from '../state/test-engine';
+import { narrateFirstMinute } from './disturbance';
 import { labelOf } from './first-words';
 import { narrate } from './narrator';
 import type { Narration } from './statements';
-import { narrateFirstMinute } from './tour';
 
 const request = (kind: string, client: string, more: object) => (via: string) => ({
   [kind]: { key: CART, via, client, ...more },

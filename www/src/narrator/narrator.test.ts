@@ -5,10 +5,10 @@ import type { Snapshot } from '../engine/protocol';
 import { CART, FIRST_MINUTE } from '../state/content/scenarios';
 import { listOf } from '../state/name-lists';
 import { openApp } from '../state/test-engine';
+import { narrateFirstMinute } from './disturbance';
 import { labelOf } from './first-words';
 import { sentenceOf } from './sentences';
 import { commandsOf } from './statements';
-import { narrateFirstMinute } from './tour';
 
 async function firstMinute(settings = {}) {
   const { run, ui, actions, session, playback } = await openApp();

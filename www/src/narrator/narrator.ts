@@ -6,10 +6,11 @@ import type { ShownRequest } from '../state/in-flight';
 import type { RingPort } from '../state/ring-port';
 import { ANN, BOB, Cart } from './cart';
 import { withDetection } from './detection';
-import { workOf } from './key-state';
+import { withAccount } from './disturbance';
 import { lastAction, latestActionOf } from './latest-action';
+import { progressOf } from './pending';
 import type { Action, Narration, Repaired, Statement } from './statements';
-import { narrateCart } from './tour';
+import { tourOf } from './tour';
 
 /** For a screen that has the tour's main button. */
 export interface TourFacts {
@@ -57,15 +58,14 @@ const leadToCart = ({ snap }: Cart): RingNarration => ({
 function narrateTour(cart: Cart, { detection }: TourFacts): RingNarration {
   const { nodes } = cart.snap.ring;
   const ending = cart.isHandedOff && nodes.length <= SMALL_RING ? ADD_NODE : undefined;
-  const rest = narrateCart(cart, ending);
-  const work = workOf(cart);
+  const rest = withAccount(tourOf(cart, ending), cart);
+  const work = progressOf(cart);
   // The requests of other clients may never end.
   const own: ShownRequest | undefined = cart.shown.find(
     ({ client }) => client === ANN || client === BOB,
   );
   const isAtWork = own?.shown_until_ms === Infinity || work?.is === 'handoff';
-  const statement = work ? { ...work, subject: cart.subject } : rest.statement;
-  const narration = isAtWork ? { statement } : rest;
+  const narration = isAtWork ? { statement: work ?? rest.statement } : rest;
   return { ...(detection ? withDetection(narration, cart, detection) : narration), isAtWork };
 }
 

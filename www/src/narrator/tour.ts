@@ -1,44 +1,28 @@
 /** The guided tour of Ann's cart. It chooses the action that leads on, whatever the visitor did before. */
 
-import type { Snapshot } from '../engine/protocol';
 import { isAtRest, type Outlook } from '../state/outlook/outlook';
-import type { RunView } from '../state/run-store';
-import { BOB, Cart } from './cart';
-import { disturbedRequest } from './disturbance';
-import { accountOf, partitionOf, stateOf, workOf } from './key-state';
+import { BOB, type Cart } from './cart';
+import { partitionOf, stateOf, workOf } from './key-state';
 import type { Action, Narration, Statement } from './statements';
 
-/** Narrates the first minute. Its outlook says whether the run has come to rest. */
-export function narrateFirstMinute(run: RunView, snap: Snapshot, outlook?: Outlook): Narration {
-  const cart = new Cart(run, snap);
-  const work = workOf(cart);
+/** Leads through the first minute. Its outlook says whether the run has come to rest. */
+export function firstMinuteOf(cart: Cart, outlook?: Outlook): Narration {
+  const { snap, shown } = cart;
   // Until the outlook has loaded, the page can only go on with the work that it sees.
-  if (outlook ? !isAtRest(outlook, snap.now) : work) {
-    const statement: Statement = { ...(work ?? { is: 'settling' }), subject: cart.subject };
-    return { statement, action: { do: 'continue' } };
-  }
-  const ending = snap.state.counters?.hints_delivered
-    ? ({ do: 'start-lessons' } as const)
-    : undefined;
-  return narrateCart(cart, ending, outlook);
+  const isAtWork = outlook
+    ? !isAtRest(outlook, snap.now)
+    : shown[0]?.outcome === 'pending' || workOf(cart);
+  if (isAtWork) return { statement: { is: 'settling' }, action: { do: 'continue' } };
+  return tourOf(cart, snap.state.counters?.hints_delivered ? { do: 'start-lessons' } : undefined);
 }
 
-/** Narrates a cart to which nothing is happening. `ending` is on offer once the tour is over. */
-export function narrateCart(cart: Cart, ending?: Action, outlook?: Outlook): Narration {
-  const state = stateOf(cart);
+/** Leads on from a cart to which nothing is happening. `ending` is on offer once the tour is over. */
+export function tourOf(cart: Cart, ending?: Action): Narration {
+  const statement = { ...stateOf(cart), subject: cart.subject };
   const tour = new Tour(cart, ending);
-  const action = tour.after(state);
-  const { request, node } = disturbedRequest(cart) ?? {};
-  // Only an account knows of other repairs than hinted handoff.
-  const { recoveries = [], gaps = [] } = outlook ?? {};
-  const needsAccount =
-    request ||
-    recoveries.some(({ mechanism }) => mechanism !== 'handoff') ||
-    (gaps.length > 0 && state.is === 'stale');
-  let statement = needsAccount ? accountOf(cart, request, { node }) : state;
-  if (statement.is === 'account') statement.facts.outlook = outlook;
-  if (statement.is === 'stored') statement = { ...statement, next: tour.prospect(action) };
-  return { statement: { ...statement, subject: cart.subject }, action: tour.retry() ?? action };
+  const action = tour.after(statement);
+  if (statement.is === 'stored') statement.next = tour.prospect(action);
+  return { statement, action: tour.retry() ?? action };
 }
 
 class Tour {

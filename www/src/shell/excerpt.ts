@@ -2,7 +2,8 @@
 
 import { html, nothing } from 'lit';
 import type { PartitionFigure } from '../features/partition/partition';
-import { narrateFirstMinute } from '../narrator/tour';
+import { Cart } from '../narrator/cart';
+import { firstMinuteOf } from '../narrator/tour';
 import type { App } from '../state/app';
 import { FIRST_MINUTE } from '../state/content/scenarios';
 import { isFirstMinute } from '../state/layout';
@@ -33,7 +34,7 @@ export async function openExcerpt(app: App, name: string): Promise<void> {
   // The article opens with a node to kill, so the cart is already stored.
   const load = async () => {
     await actions.load(FIRST_MINUTE, subject);
-    const action = run.snap && narrateFirstMinute(run, run.snap).action;
+    const action = run.snap && firstMinuteOf(new Cart(run, run.snap)).action;
     if (action && 'command' in action) await actions.command(action.command);
     await playback.hold();
     await playback.seek(STORED_MS);

@@ -5,7 +5,7 @@ import { Cart } from '../../narrator/cart';
 import type { CartOutlook } from '../../narrator/cart-outlook';
 import { labelOf, placementOf } from '../../narrator/first-words';
 import { type Action, commandsOf, type Narration, type Statement } from '../../narrator/statements';
-import { narrateFirstMinute } from '../../narrator/tour';
+import { firstMinuteOf } from '../../narrator/tour';
 import type { App } from '../../state/app';
 import { tied } from '../../state/content/format';
 import { CART } from '../../state/content/scenarios';
@@ -124,7 +124,9 @@ export class FirstMinute {
   get #narration(): Narration | undefined {
     const { run } = this.app;
     if (!run.snap) return undefined;
-    return this.#ahead.loaded?.outlook.narration(run.snap) ?? narrateFirstMinute(run, run.snap);
+    return (
+      this.#ahead.loaded?.outlook.narration(run.snap) ?? firstMinuteOf(new Cart(run, run.snap))
+    );
   }
 
   get #hasWork(): boolean {

@@ -4,7 +4,6 @@ import type { News } from '../../engine/news';
 import { faultAtOf, type Handoff } from '../../engine/protocol';
 import type { OpView } from '../../engine/types';
 import { countedAnswersOf } from '../../state/acknowledgements';
-import { quorumText } from '../../state/request-names';
 import type { RunView } from '../../state/run-store';
 import { isShop, isShopCart } from '../../state/shop/scenario';
 import { hasMade } from '../../state/versions';
@@ -64,5 +63,6 @@ export function quorumOf(run: RunView, op: OpView): Quorum {
   const isGone = op.outcome !== 'ok' && isReported && !isStored;
   const counted = isGone ? [] : countedAnswersOf(op, isSloppy);
   const replies = counted.map(({ node }) => ({ node: run.nodeIndex(node), name: node }));
-  return { title: quorumText(op.kind, op.need), need: op.need, replies, tints: tintsOf(run.snap) };
+  const title = `${op.kind === 'get' ? 'R' : 'W'} = ${op.need}`;
+  return { title, need: op.need, replies, tints: tintsOf(run.snap) };
 }
