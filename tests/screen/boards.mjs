@@ -5,7 +5,7 @@ import { seenIn, Witness } from '../../www/src/account/oracle-witness.test-suppo
 import { Board } from '../../www/src/features/whiteboard/board';
 import { openBoard } from '../../www/src/features/whiteboard/test-support';
 import { LiveRing } from '../../www/src/live/ring';
-import { restoreWhiteboard } from '../../www/src/state/whiteboard-runs';
+import { NEW_WHITEBOARD, restoreWhiteboard } from '../../www/src/state/whiteboard-runs';
 import { Thread } from '../stack/scheduler.mjs';
 import { cutPower, reload } from './shop.mjs';
 import { truthOf } from './simulation.mjs';
@@ -51,8 +51,10 @@ function replayedTruth({ kept, frame }, key) {
  * that the engine's picture may lag. `closeTab` is absent if no node can run in another tab.
  */
 export const BOARDS = {
-  async simulated({ n }, visit) {
+  async simulated({ n, versioning }, visit) {
     let tab = await openBoard();
+    const config = { ...NEW_WHITEBOARD.config, versioning };
+    if (versioning) await restoreWhiteboard(tab.app, { ...NEW_WHITEBOARD, config }, 1000);
     await tab.board.reshape({ n });
     await visit({
       get board() {
@@ -72,9 +74,13 @@ export const BOARDS = {
     tab.app.session.stop();
   },
 
-  real: ({ seed, n, hosts }, visit) =>
+  real: ({ seed, n, hosts, versioning = 'dotted' }, visit) =>
     withBoard(
-      { seed, hosts, settings: { ...settingsOf(0), n, r: Math.min(2, n), w: Math.min(2, n) } },
+      {
+        seed,
+        hosts,
+        settings: { ...settingsOf(0), versioning, n, r: Math.min(2, n), w: Math.min(2, n) },
+      },
       (first) => {
         let one = first;
         const { world } = one;

@@ -76,6 +76,9 @@ test('a write that last write wins discards is named', async ({ page }) => {
   await live.press('Add milk');
   await live.press('Bob adds eggs on the other side');
   await live.press('Heal the network');
-  await expect(live.caption).toContainText('Ann’s write of “milk” was acknowledged, but', SLOW);
+  await expect(live.caption).toContainText(
+    'Ann’s acknowledged write of “milk” for cart:ann is lost',
+    SLOW,
+  );
   await expect(status(page)).toHaveText('Recovered, 1 write discarded', SLOW);
 });

@@ -2,7 +2,7 @@
 
 import { plural } from '../../shared/prose.ts';
 import type { Copies } from '../account/copies';
-import type { Value } from '../engine/types';
+import type { LostWrite, Value } from '../engine/types';
 import { clientOf, requestText, subjectOf } from '../state/clients';
 import { listOf } from '../state/name-lists';
 import { markNode, nodeList, withVerb } from '../state/node-marks';
@@ -71,15 +71,17 @@ function copiesText({ nodes, hints }: Copies, what: string): string {
   return `${parts.filter(Boolean).join(', and ')}.`;
 }
 
+function lossText({ client, value }: LostWrite, where = ''): string {
+  const owner = client ? `${shortened(client)}’s` : 'the';
+  const what = value === null ? 'delete' : `write of ${quoted(value)}`;
+  return `${owner} acknowledged ${what}${where} is lost: a write that had not seen it replaced it.`;
+}
+
 export function saved(statement: Of<'saved'>, names: Names): string {
   const { request, responders, copies, siblings, replaced, discarded } = statement;
   const heard = successText({ request, keyName: keyText(names, request.key), responders });
   if (!copies) return heard;
-  const [loss] = discarded;
-  if (loss) {
-    const what = loss.value === null ? 'delete' : `write of ${quoted(loss.value)}`;
-    return `${heard} But the acknowledged ${what} is lost: a write that had not seen it replaced it.`;
-  }
+  if (discarded[0]) return `${heard} But ${lossText(discarded[0])}`;
   return sentences(
     heard,
     copiesText(copies, request.kind === 'delete' ? 'its tombstone' : 'it'),
@@ -137,9 +139,11 @@ function hintsText(names: Names, hints: readonly KeyHint[], one: string, many: s
 }
 
 export function recovery(statement: Of<'recovery'>, names: Names): string {
-  const { node, hasOtherFaults, suspecters, waiting, delivered } = statement;
+  const { node, hasOtherFaults, suspecters, waiting, delivered, discarded } = statement;
   const ended = hasOtherFaults ? 'That fault has ended' : 'All faults have ended';
   const opening = node ? `${markNode(node)} is back` : ended;
+  const [loss] = discarded;
+  if (loss) return `${opening}. But ${lossText(loss, ` for ${keyText(names, loss.key)}`)}`;
   const suspicion = withVerb(suspecters, 'still suspects', 'still suspect');
   return sentences(
     suspecters.length > 0

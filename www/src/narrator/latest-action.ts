@@ -5,12 +5,12 @@ import { type Facts, factsOf } from '../account/facts';
 import { INSTANT_MS, lastsAt, ROUNDING_MS } from '../engine/actions';
 import { membersIn, nodeHitBy, replicasIn } from '../engine/members';
 import type { ShownKey, Snapshot } from '../engine/protocol';
-import type { KeyView, LogEvent, OpView, RunAction } from '../engine/types';
+import type { KeyView, LogEvent, LostWrite, OpView, RunAction } from '../engine/types';
 import { countedAnswersOf } from '../state/acknowledgements';
 import { isInFlight } from '../state/in-flight';
 import { isOfWorkload } from '../state/request-names';
 import type { RingPort } from '../state/ring-port';
-import { includes } from '../state/versions';
+import { hasMade, includes } from '../state/versions';
 import { partitionOf } from './key-state';
 import { pendingOf } from './pending';
 import type { KeyMove, Statement } from './statements';
@@ -111,10 +111,14 @@ class LatestAction {
       copies: isReplicating ? undefined : copiesOf(facts, view, request.versions),
       siblings: view.alive.length,
       replaced: context?.versions.length ?? 0,
-      discarded: (this.snap.health?.discarded ?? []).filter(
-        ({ key, at_ms }) => key === request.key && at_ms >= request.started_ms,
-      ),
+      discarded: this.#discardedSince(request.started_ms).filter(({ key }) => key === request.key),
     };
+  }
+
+  #discardedSince(from_ms: number): LostWrite[] {
+    const writes = this.snap.health?.discarded.filter(({ at_ms }) => at_ms >= from_ms) ?? [];
+    const clientOf = (write: LostWrite) => this.snap.ops.find((op) => hasMade(op, write))?.client;
+    return writes.map((write) => ({ ...write, client: write.client ?? clientOf(write) }));
   }
 
   // ── faults and membership ───────────────────────────────────────────────────────────────────
@@ -191,6 +195,7 @@ class LatestAction {
           ? { holder: run.nodeName(holder), key }
           : [],
       ),
+      discarded: this.#discardedSince(from_ms),
     };
   }
 

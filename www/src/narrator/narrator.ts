@@ -72,7 +72,7 @@ function narrateTour(cart: Cart, { detection }: TourFacts): RingNarration {
 /** Whether the cart's state is all there is to tell, and the page knows it. */
 function isAboutCart(cart: Cart, latest: Statement | undefined): boolean {
   const { snap, view, replicas } = cart;
-  const hasDiscarded = latest?.is === 'saved' && latest.discarded.length > 0;
+  const hasDiscarded = latest && 'discarded' in latest && latest.discarded.length > 0;
   const isKnown = view && replicas.every(cart.node) && !snap.leavers?.length;
   return Boolean(isKnown) && !hasDiscarded && latest?.is !== 'join' && latest?.is !== 'leave';
 }

@@ -164,6 +164,8 @@ type ActionStatement =
       suspecters: string[];
       waiting: KeyHint[];
       delivered: KeyHint[];
+      /** The acknowledged writes that the versioning has discarded since then. */
+      discarded: LostWrite[];
     }
   | {
       is: 'join' | 'leave';

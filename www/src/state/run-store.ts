@@ -135,9 +135,4 @@ export class RunStore {
     if (shown !== undefined) return shown?.key === key ? shown : undefined;
     return this.marks.findLast((event) => event.kind === 'hint-delivered' && event.key === key);
   }
-
-  /** When the latest network partition began. */
-  cutSince(): number {
-    return this.snap?.faults?.findLast((fault) => fault.kind === 'cut')?.from_ms ?? 0;
-  }
 }

@@ -37,7 +37,7 @@ test('with plain vector clocks, the page says that a write was lost', async () =
   const config = { ...NEW_WHITEBOARD.config, versioning: 'vector-clock' };
   await restoreWhiteboard(tab.app, { ...NEW_WHITEBOARD, config }, 0);
   await writeConcurrently(tab);
-  expect(tab.caption()).toContain('the acknowledged write of “milk” is lost');
+  expect(tab.caption()).toContain('Ann’s acknowledged write of “milk” is lost');
   const results = [tab.board.card('Ann').result?.is, tab.board.card('Bob').result?.is];
   expect(results).toEqual(['lost', 'saved']);
 });
