@@ -183,6 +183,7 @@ export const TIERS = {
       spec('walker/walker'),
       spec('whiteboard/controls'),
       spec('whiteboard/real', 'each engine keeps'),
+      spec('whiteboard/real', 'a put waits'),
       spec('whiteboard/real', 'a change of W'),
       spec('whiteboard/real', 'a sceptic'),
       spec('whiteboard/real', 'a stored ring with letter tokens'),

@@ -44,6 +44,20 @@ test('each engine keeps its own keys, and a reload says that the contexts are go
   await board.expectTruePicture('apple', { B: 'current', C: 'current', D: 'current' });
 });
 
+test('a put waits for nodes that are still starting', async ({ page }) => {
+  const { promise: isPut, resolve } = Promise.withResolvers<void>();
+  await page.route(/dynamo_peer.*\.wasm/, (route) => isPut.then(() => route.continue()));
+  await page.goto('/?live');
+  const board = Whiteboard.on(page);
+  await board.type('Bob', 'Key', 'quince');
+  await board.send('Bob', 'Put', 'Starting the nodes');
+  resolve();
+  await expect(board.caption).toContainText('Bob’s write of quince succeeded', SLOW);
+  await board.type('Ann', 'Key', 'walrus');
+  await board.send('Ann', 'Put', 'Ann’s write of walrus succeeded');
+  await expect(board.table.locator('tbody th')).toContainText(['quince', 'walrus']);
+});
+
 test('a change of W is explained during the guided steps, which then go on', async ({ page }) => {
   const board = await Whiteboard.open(page, WORKERS);
   const { main } = new Live(page);

@@ -167,7 +167,7 @@ export function membership(
   { is, node, side, moves, hasOtherKeys }: Of<'join' | 'leave'>,
   names: Names,
 ): string {
-  const where = side?.length ? ` on the partition’s side of ${nodeList(side)}` : '';
+  const where = side?.length ? ` on the same side of the partition as ${nodeList(side)}` : '';
   const change = `${markNode(node)} ${is === 'join' ? 'joins' : 'leaves'} the ring${where}`;
   if (!moves) return `${change}.`;
   if (moves.length === 0) return `${change}. No key${hasOtherKeys ? ' in the table' : ''} moves.`;

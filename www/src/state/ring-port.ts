@@ -151,6 +151,8 @@ export interface RingPort {
   readonly keysAddress?: string;
   /** Turns a number that the visitor has typed into a position, on a ring that has numbers. */
   readonly positionOf?: (text: string) => Promise<number>;
+  /** Resolves once the nodes have started, or have taken too long. Call it before a request. */
+  untilStarted?(): Promise<void>;
   /** Selects a key, or none, and resolves once the snapshot has it. */
   show(key: string): Promise<void>;
   /** Names the keys that `viewOf` is to know besides the selected one. */

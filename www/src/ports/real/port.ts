@@ -45,6 +45,9 @@ const OTHER_KEYS_MAX = 8;
 /** So many nodes are asked for the keys that they store. */
 const LISTED_NODES_MAX = 12;
 
+/** A request that would wait longer for the nodes' start fails instead. */
+const START_WAIT_MS = 30_000;
+
 /** What the port needs of its page. */
 export interface PageHooks {
   desktop: Desktop;
@@ -143,6 +146,23 @@ export class RealPort implements RingPort {
 
   get keysAddress(): string | undefined {
     return keysAddress(this.ring.link?.via ?? '');
+  }
+
+  untilStarted(): Promise<void> {
+    const { ring } = this;
+    return new Promise((resolve) => {
+      const finish = (): void => {
+        clearTimeout(timer);
+        ring.ui.off('change', check);
+        resolve();
+      };
+      const check = (): void => {
+        if (ring.failure || (ring.isSettled && ring.run.snap)) finish();
+      };
+      const timer = setTimeout(finish, START_WAIT_MS);
+      ring.ui.on('change', check);
+      check();
+    });
   }
 
   show(key: string): Promise<void> {

@@ -152,6 +152,7 @@ export class KeyClient {
   ): Promise<void> {
     checkKey(key);
     const content = contentOf(kind, value, metadata);
+    if (this.ring.untilStarted) await this.ring.untilStarted();
     await this.show(key);
     const request = { key, client: this.name, via: this.#via(key) };
     const isChosen = this.chosenContext.is !== 'own';
