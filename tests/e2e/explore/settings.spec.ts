@@ -56,6 +56,23 @@ test('what the engine refuses is said at the field, and the ring goes on as it w
   await expect(opener(page)).toHaveAccessibleName(/N 3 R 2 W 2/);
 });
 
+test('the design comes first, and a refusal opens the fold of queues and disks', async ({
+  page,
+}) => {
+  const ring = await Playground.open(page);
+  await opener(page).click();
+  const first = panel(page).locator('legend').first();
+  await expect(first).toHaveText('Quorum');
+  const fold = panel(page).getByText('Queues and disks');
+  const buffer = panel(page).getByLabel('write buffer');
+  await expect(buffer).toBeHidden();
+  await fold.press('Enter');
+  await buffer.fill('many');
+  await fold.press('Enter');
+  await ring.button('Apply and restart').click();
+  await expect(buffer).toBeFocused();
+});
+
 test('a script that a smaller ring cannot play is refused, and can be left out', async ({
   page,
 }) => {
@@ -98,6 +115,7 @@ test('a write buffer is set, filled, and its node tells what a crash would take'
 }) => {
   const ring = await Playground.open(page);
   await opener(page).press('Enter');
+  await panel(page).getByText('Queues and disks').press('Enter');
   const disks = panel(page).getByRole('group', { name: 'Disks' });
   await expect(disks.getByRole('checkbox')).toHaveCount(0);
   await disks.getByLabel('write buffer').fill('20');

@@ -3,7 +3,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
-import { face, Playground } from '../support/page';
+import { face, Playground, showView } from '../support/page';
 
 const CART_VIEWS = {
   'Number line': /hashes to \d+, so its replicas are .*E/,
@@ -24,16 +24,11 @@ async function degraded(page: Page): Promise<Playground> {
   return ring;
 }
 
-async function show(page: Page, name: string): Promise<void> {
-  await page.locator('.views summary').click();
-  await page.locator('.view-list').getByText(name, { exact: true }).click();
-}
-
 test('each view opens on the same affected cart', async ({ page }) => {
   await degraded(page);
   const [body, carts] = [page.locator('.cart-body'), new Set<string>()];
   for (const [name, text] of Object.entries(CART_VIEWS)) {
-    await show(page, name);
+    await showView(page, name);
     await expect(body).toContainText(text);
     expect(await body.innerHTML()).not.toMatch(/cart:ann|load \d/);
     carts.add(await page.getByLabel('Cart', { exact: true }).inputValue());
@@ -50,7 +45,7 @@ test('while the shop runs, each view holds still, and follows the choice of a ca
   const wait = async (ms: number) => expect.poll(now).toBeGreaterThan((await now()) + ms);
   await ring.button('Play').click();
   for (const name of Object.keys(CART_VIEWS)) {
-    await show(page, name);
+    await showView(page, name);
     const before = await cart.inputValue();
     await ring.button('Next affected cart').click();
     await expect(cart).not.toHaveValue(before);

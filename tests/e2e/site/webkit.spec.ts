@@ -136,6 +136,11 @@ test('in WebKit, a killed node of Explore recovers, and each view shows it', asy
   expect(views).toContain('Compare');
   for (const view of views) {
     await pair.click('View:', 'summary');
+    const isFolded = await pair.chromium
+      .locator('.view-list')
+      .getByText(view, { exact: true })
+      .isHidden();
+    if (isFolded) await pair.click('More views');
     await changeView(pair, () => pair.click(view, '.view-list b'));
     await checkAtEachSize(pair, `explore-${view}`);
   }

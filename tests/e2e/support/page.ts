@@ -65,10 +65,11 @@ export const viewButton = (page: Page): Locator => page.locator('.views summary'
 
 export async function showView(page: Page, name: string): Promise<void> {
   await viewButton(page).click();
-  await page
-    .locator('.view-list')
-    .getByRole('button', { name: new RegExp(`^${name} `) })
-    .click();
+  const menu = page.locator('.view-list');
+  const entry = menu.getByRole('button', { name: new RegExp(`^${name} `) });
+  const fold = menu.getByRole('button', { name: 'More views', expanded: false });
+  if (!(await entry.isVisible()) && (await fold.isVisible())) await fold.click();
+  await entry.click();
 }
 
 /** Opens the time bar's details, and returns the speed slider. */

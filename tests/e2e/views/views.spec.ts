@@ -30,6 +30,31 @@ test('arrows move through the menu, and Escape closes it', async ({ page }) => {
   await expect(ring.button(/^Sequence /)).toBeHidden();
 });
 
+test('the menu lists six views, and folds the rest unless one of them is shown', async ({
+  page,
+}) => {
+  const ring = await Playground.open(page);
+  const names = page.locator('.view-list b:visible');
+  await viewButton(page).press('Enter');
+  await expect(names).toHaveText([
+    'Ring',
+    'Sequence',
+    'Versions',
+    'Merkle',
+    'Membership',
+    'Compare',
+  ]);
+  for (let i = 0; i < 7; i++) await page.keyboard.press('ArrowDown');
+  for (const key of ['Enter', 'ArrowDown', 'Enter']) await page.keyboard.press(key);
+  await expect(viewButton(page)).toHaveText('View: History');
+  await page.reload();
+  await viewButton(page).click();
+  await expect(ring.button(/^History /)).toBeVisible();
+  await ring.button(/^Ring /).click();
+  await viewButton(page).click();
+  await expect(names).toHaveCount(6);
+});
+
 test('a link opens with the view that it was made in', async ({ page, context }) => {
   await Playground.open(page);
   await showView(page, 'Tables');

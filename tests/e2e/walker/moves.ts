@@ -136,7 +136,9 @@ const MOVES: Record<string, [number, Move]> = {
     2,
     async (walk, pick) => {
       if (!(await walk.page.locator('.views:visible').count())) await explore(walk);
-      if (await press(walk, '.views summary')) await press(walk, '.view-list button', pick);
+      if (!(await press(walk, '.views summary'))) return;
+      await press(walk, '.view-fold[aria-expanded=false]');
+      await press(walk, '.view-list button[aria-current]', pick);
     },
   ],
   story: [

@@ -15,6 +15,40 @@ export const VIEWS: readonly [ViewRow, ...ViewRow[]] = [
     load: async () => ({ view: (app, host) => new Stage(app, host) }),
   },
   {
+    id: 'sequence',
+    name: 'Sequence',
+    title: 'One put or get, message by message',
+    load: () => import('../features/sequence/sequence'),
+  },
+  {
+    id: 'versions',
+    name: 'Versions',
+    title: 'The versions of a key, and which supersedes which',
+    load: () => import('../features/versions/versions'),
+  },
+  {
+    id: 'merkle',
+    name: 'Merkle',
+    title: 'How two replicas find the keys that differ',
+    load: () => import('../features/merkle/merkle'),
+  },
+  {
+    id: 'membership',
+    name: 'Membership',
+    title: 'Each node’s view of the others, and where it is out of date',
+    load: () => import('../features/membership/membership'),
+  },
+  {
+    id: 'compare',
+    name: 'Compare',
+    title: 'Your faults under other designs, and two runs side by side',
+    isAskedFor: true,
+    load: async () => {
+      const { Compare } = await import('../features/compare/compare');
+      return { view: (app, host) => new Compare(app, host, (side) => new Stage(side, host, true)) };
+    },
+  },
+  {
     id: 'messages',
     name: 'Messages',
     title: 'The ring with every message, which you can drop or delay',
@@ -27,30 +61,6 @@ export const VIEWS: readonly [ViewRow, ...ViewRow[]] = [
     title: 'The ring unrolled, with its tokens and keys',
     appliesTo: ({ hash_space }) => hash_space !== undefined,
     load: () => import('../features/number-line/number-line'),
-  },
-  {
-    id: 'sequence',
-    name: 'Sequence',
-    title: 'One put or get, message by message',
-    load: () => import('../features/sequence/sequence'),
-  },
-  {
-    id: 'membership',
-    name: 'Membership',
-    title: 'Each node’s view of the others, and where it is out of date',
-    load: () => import('../features/membership/membership'),
-  },
-  {
-    id: 'merkle',
-    name: 'Merkle',
-    title: 'How two replicas find the keys that differ',
-    load: () => import('../features/merkle/merkle'),
-  },
-  {
-    id: 'versions',
-    name: 'Versions',
-    title: 'The versions of a key, and which supersedes which',
-    load: () => import('../features/versions/versions'),
   },
   {
     id: 'history',
@@ -69,16 +79,6 @@ export const VIEWS: readonly [ViewRow, ...ViewRow[]] = [
     name: 'Tables',
     title: 'The ring’s state as tables, also for screen readers',
     load: () => import('../features/tables/tables'),
-  },
-  {
-    id: 'compare',
-    name: 'Compare',
-    title: 'Your faults under other designs, and two runs side by side',
-    isAskedFor: true,
-    load: async () => {
-      const { Compare } = await import('../features/compare/compare');
-      return { view: (app, host) => new Compare(app, host, (side) => new Stage(side, host, true)) };
-    },
   },
   {
     id: 'futures',

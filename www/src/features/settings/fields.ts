@@ -76,12 +76,6 @@ const STRATEGY = 'partitioning.strategy';
 
 /** The fields by the legend of their group, in the form's order. */
 export const GROUPS: Record<string, Field[]> = {
-  'Nodes and quorum': [
-    field('nodes', 'nodes', { when: (draft) => draft.hash_space !== 'given' }),
-    field('n', 'N', { help: 'replicas of each key' }),
-    field('r', 'R', { help: 'replies that a read waits for' }),
-    field('w', 'W', { help: 'acknowledgements that a write waits for' }),
-  ],
   Quorum: [
     field('quorum', 'quorum type', {
       labels: {
@@ -90,6 +84,36 @@ export const GROUPS: Record<string, Field[]> = {
         primaries: 'primaries: no fallback nodes',
       },
     }),
+  ],
+  Versions: [
+    field('versioning', 'versioning', {
+      labels: {
+        'vector-clock': 'a vector clock per version',
+        'record-clock': 'a vector clock per record',
+        dotted: 'dotted version vectors',
+        'last-write-wins': 'last write wins',
+      },
+    }),
+    field('clock_entries_max', 'max clock entries', {
+      when: is('versioning', 'vector-clock', 'record-clock'),
+    }),
+  ],
+  'Failure detection': [
+    field('detector', 'detector', {
+      labels: {
+        stale: 'gossip: heartbeat timeout',
+        phi: 'gossip: phi accrual',
+        local: 'local: request timeouts only',
+      },
+    }),
+    field('suspect_after_ms', 'timeout, s', { scale: 1000, when: is('detector', 'stale') }),
+    field('suspect_phi', 'phi threshold', { when: is('detector', 'phi') }),
+  ],
+  'Nodes and quorum': [
+    field('nodes', 'nodes', { when: (draft) => draft.hash_space !== 'given' }),
+    field('n', 'N', { help: 'replicas of each key' }),
+    field('r', 'R', { help: 'replies that a read waits for' }),
+    field('w', 'W', { help: 'acknowledgements that a write waits for' }),
   ],
   Shoppers: [
     field('away', 'away, 0 to 1', {
@@ -125,30 +149,6 @@ export const GROUPS: Record<string, Field[]> = {
     field('partitioning.tokens_per_node', 'tokens per node', { when: is(STRATEGY, '1', '2') }),
     field('partitioning.partitions', 'partitions', { when: is(STRATEGY, '2', '3') }),
   ],
-  Versions: [
-    field('versioning', 'versioning', {
-      labels: {
-        'vector-clock': 'a vector clock per version',
-        'record-clock': 'a vector clock per record',
-        dotted: 'dotted version vectors',
-        'last-write-wins': 'last write wins',
-      },
-    }),
-    field('clock_entries_max', 'max clock entries', {
-      when: is('versioning', 'vector-clock', 'record-clock'),
-    }),
-  ],
-  'Failure detection': [
-    field('detector', 'detector', {
-      labels: {
-        stale: 'gossip: heartbeat timeout',
-        phi: 'gossip: phi accrual',
-        local: 'local: request timeouts only',
-      },
-    }),
-    field('suspect_after_ms', 'timeout, s', { scale: 1000, when: is('detector', 'stale') }),
-    field('suspect_phi', 'phi threshold', { when: is('detector', 'phi') }),
-  ],
   Repair: [
     field('read_repair', 'read repair', {
       labels: { true: 'after the reply', false: 'off', blocking: 'blocking: before the reply' },
@@ -165,6 +165,10 @@ export const GROUPS: Record<string, Field[]> = {
       when: is('admission_control', 'true'),
     }),
   ],
+};
+
+/** The groups that tune queues and disks, which the form folds. */
+export const FOLDED_GROUPS: Record<string, Field[]> = {
   Machines: [
     field('service_ms', 'service time, ms', { help: 'per message or request' }),
     field('queue_max', 'queue limit', { help: 'further arrivals are dropped or refused' }),
@@ -185,4 +189,4 @@ export const GROUPS: Record<string, Field[]> = {
   ],
 };
 
-export const FIELDS = Object.values(GROUPS).flat();
+export const FIELDS = Object.values({ ...GROUPS, ...FOLDED_GROUPS }).flat();

@@ -11,7 +11,7 @@ import { hasWorkload } from '../../state/shop/traffic';
 import { replay } from '../../state/shop-runs';
 import { count, errorText } from '../../state/text';
 import { sign } from '../../ui/sign';
-import { type Draft, type Field, GROUPS, type Path } from './fields';
+import { type Draft, type Field, FOLDED_GROUPS, GROUPS, type Path } from './fields';
 import { type Config, draftOf, edited, type Refusal, refusalOf, scenarioOf } from './settings';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'actions' | 'playback'>;
@@ -48,8 +48,6 @@ export class SettingsForm {
 
   template(): TemplateResult {
     const entries = this.#app.run.source.script?.length ?? 0;
-    const applies = ({ when }: Field) => when(this.#draft);
-    const groups = Object.entries(GROUPS).filter(([, fields]) => fields.some(applies));
     const restartNotes = html`${entries ? this.#script(entries) : nothing}
       <p class="note" id="set-note">The ring restarts at 0 s with the same seed. Only a replay
         repeats your actions.</p>`;
@@ -58,15 +56,23 @@ export class SettingsForm {
       <button type="button" class="btn" @click=${() => this.#app.ui.guard(this.#reseed())}
         >New seed</button></p>`;
     return html`<form novalidate @submit=${this.#submit}>
+      ${this.#groups(GROUPS)}
+      <details class="set-fold"><summary class="quiet">Queues and disks<i class="caret"></i></summary>
+        ${this.#groups(FOLDED_GROUPS)}</details>
       ${this.#addsDesign ? nothing : seed}
-      ${groups.map(
-        ([legend, fields], i) => html`<fieldset class=${i === 0 ? 'quads' : nothing}>
-          <legend>${legend}</legend>${fields.map((field) => this.#field(field))}</fieldset>`,
-      )}
       ${this.#addsDesign ? nothing : restartNotes}
       <div class="form-end">${this.#why('')}<div class="acts2">${this.#buttons()}
         <button type="button" class="btn" @click=${this.#close}>Close</button></div></div>
       </form>`;
+  }
+
+  #groups(groups: Record<string, Field[]>): unknown[] {
+    return Object.entries(groups).map(([legend, fields]) => {
+      if (!fields.some(({ when }) => when(this.#draft))) return nothing;
+      const isRow = fields.some(({ path }) => path === 'n');
+      return html`<fieldset class=${isRow ? 'quads' : nothing}>
+        <legend>${legend}</legend>${fields.map((field) => this.#field(field))}</fieldset>`;
+    });
   }
 
   /** Over the table of designs, Enter must add a row and not restart the run. */
@@ -208,8 +214,9 @@ export class SettingsForm {
       const message = error instanceof Error ? error.message : String(error);
       this.#refusal = refusalOf(message);
       this.#changed();
-      const { path } = this.#refusal;
-      if (path) form.querySelector<HTMLElement>(`[id="set-${path}"]`)?.focus();
+      const refused = form.querySelector<HTMLElement>(`[id="set-${this.#refusal.path}"]`);
+      refused?.closest('details')?.setAttribute('open', '');
+      refused?.focus();
     }
   }
 }
