@@ -119,9 +119,13 @@ for (const engine of ENGINES) {
         await expect.poll(heartbeat, SLOW).toBeGreaterThan(await heartbeat());
         await expect(board.node('D')).toBeInViewport();
         await expectShown(board, 7, 2);
-        if (engine.rebalances) return;
 
         await board.press('Add a node');
+        if (engine.rebalances) {
+          await expect(board.caption).toContainText('G joins the ring', SLOW);
+          await expectLegible(page, 'rebalanced');
+          return;
+        }
         await expect(board.caption).toHaveText(
           'G joins the ring. So a replica of cart:ann moves from C to G and a replica of apple moves from D to G.',
         );

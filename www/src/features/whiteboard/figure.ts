@@ -13,20 +13,21 @@ import { drawEdge } from '../../ui/ring/activity';
 import type { Labelling } from '../../ui/ring/annotations';
 import { type DetectionLayer, drawBadge } from '../../ui/ring/detection';
 import { RingFigure } from '../../ui/ring/figure';
-import { type Geometry, ontoCircle } from '../../ui/ring/geometry';
+import type { Geometry } from '../../ui/ring/geometry';
 import { nodeActions } from '../../ui/ring/node-actions';
 import type { Scene } from '../../ui/ring/scene';
 import type { LiveGeometry } from '../../ui/ring/sockets';
 import type { Board } from './board';
+import { boardGeometry } from './geometry';
 import { drawKeyNames } from './key-names';
 
 /** Gossip has arrows of its own, and of anti-entropy only the records matter. */
 const HIDDEN = [...GLYPHS.keys()].filter((kind) => isBackground(kind) && !isRestoring(kind));
 /** A mark has room for this many suspects. */
 const SUSPECTS_MAX = 3;
+/** Among more nodes, a phone has room only for brief marks. */
+const ROOMY_NODES_MAX = 6;
 const GOSSIP_OPACITY = 0.5;
-/** No client stands beside this ring, so it may take this much more of the stage's width. */
-const WIDENING = 1.1;
 
 export class BoardFigure extends RingFigure {
   /** By exchange, as it was when first drawn. A later restart does not deliver it. */
@@ -61,11 +62,8 @@ export class BoardFigure extends RingFigure {
   }
 
   protected override geometry(): LiveGeometry {
-    const g = super.geometry();
-    const turns = g.onCircle && !g.phone && g.turns;
-    const wide = turns ? ontoCircle({ ...g, width: g.width * WIDENING }, turns) : g;
     const { channels } = this.board.ring;
-    this.#arranged = reused(this.#arranged, { ...wide, width: g.width, channels });
+    this.#arranged = reused(this.#arranged, { ...boardGeometry(super.geometry()), channels });
     return this.#arranged;
   }
 
@@ -135,12 +133,14 @@ export class BoardFigure extends RingFigure {
   #suspicions(g: Geometry): DetectionLayer[] {
     const { run } = this.board.ring;
     const { members, running } = this.board;
+    const isCrowded = g.phone && g.nodes > ROOMY_NODES_MAX;
+    const style = { namesMax: isCrowded ? 1 : SUSPECTS_MAX, isBrief: isCrowded };
     return running.flatMap((node) => {
       const suspected = run.snap?.state.nodes[node]?.suspects ?? [];
       const suspects = members.filter((name) => suspected.includes(name));
       if (suspects.length === 0) return [];
       const badge = { is: 'suspicion', node, suspects } as const;
-      return drawBadge(g, run.nodeIndex(node), badge, SUSPECTS_MAX);
+      return drawBadge(g, run.nodeIndex(node), badge, style);
     });
   }
 }

@@ -22,6 +22,7 @@ import { clientLabel, clientLabels, loadLabels, replicaLabels, sharedLabels } fr
 import { keyText } from './numbers';
 import {
   boxAround,
+  cardReach,
   leaderEnd,
   nearestIn,
   type Outcome,
@@ -337,7 +338,9 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
       const at = nodeAt(g, node);
       const { x, y } = nearestIn(placed.box, at);
       // It has no leader line, so it must stand close to its node.
-      return Math.hypot(x - at.x, y - at.y) < g.disc + 16 ? placed : { ...placed, isClear: false };
+      return Math.hypot(x - at.x, y - at.y) < cardReach(g) + 16
+        ? placed
+        : { ...placed, isClear: false };
     };
     pending.push({ label, place, isOptional: true });
   }

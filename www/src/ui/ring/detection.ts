@@ -10,6 +10,7 @@ import { centreRoom, centreSize } from './annotations';
 import { type Badge, marksOf, type WordedArrow } from './detection-marks';
 import {
   type Curve,
+  clockwise,
   type Geometry,
   nodeAt,
   nodeTurn,
@@ -19,13 +20,20 @@ import {
   shifted,
   split,
 } from './geometry';
-import { boxAround, type Size } from './placement';
+import { boxAround, nearestIn, type Size } from './placement';
 import { type Box, overlap } from './words';
 
 export interface DetectionLayer {
   /** The room of the marks and words, which the cards leave free. */
   boxes: Box[];
   drawing: SVGTemplateResult;
+}
+
+interface BadgeStyle {
+  /** A mark with more suspects counts them. */
+  namesMax?: number;
+  /** Whether the count is written "?×5" instead of "suspects 5". */
+  isBrief?: boolean;
 }
 
 /** A longer name does not fit into a mark. */
@@ -41,15 +49,17 @@ const LOOKS: Partial<Record<WordedArrow['word'], string>> = {
 const fontOf = (g: Geometry): number => Math.max(FONT_MIN_PX, g.disc * 0.58);
 const brief = (name: string): string => (name.length <= NAME_MAX ? name : '');
 
-function textOf(badge: Badge, namesMax: number): string {
+function textOf(badge: Badge, { namesMax = Infinity, isBrief }: BadgeStyle): string {
   if (badge.is === 'age') return `${brief(badge.about) && `${badge.about}: `}${badge.seconds} s`;
-  if (badge.suspects.length > namesMax) return `suspects ${badge.suspects.length}`;
+  const { length } = badge.suspects;
+  if (length > namesMax) return isBrief ? `?×${length}` : `suspects ${length}`;
   return [...new Set(badge.suspects.map((name) => `${brief(name)}?`))].join(' ');
 }
 
 /**
  * The mark stands on top of its disc, or at an upper corner near the ring's top and bottom. That
  * leaves the inside to the arrows, the sides to the cards, and the lower right corner to a hint.
+ * If it would cover a neighbour there, it stands on the outer side of its disc.
  */
 function boxOf(g: Geometry, node: number, ems: number): Box {
   const px = fontOf(g);
@@ -60,18 +70,27 @@ function boxOf(g: Geometry, node: number, ems: number): Box {
   const offset: Point = isAtCorner
     ? { x: side * (g.disc * 0.45 + size.width / 2), y: -0.75 * g.disc }
     : { x: side * Math.max(0, size.width / 2 - g.disc * 0.4), y: -g.disc - size.height * 0.3 };
-  return boxAround(shifted(nodeAt(g, node), offset), size);
+  const outer: Point = {
+    x: outwards.x * (g.disc * 0.8 + size.width / 2),
+    y: outwards.y * (g.disc * 0.8 + size.height / 2),
+  };
+  const usual = boxAround(shifted(nodeAt(g, node), offset), size);
+  const covers = (other: number): boolean => {
+    const centre = nodeAt(g, other);
+    const { x, y } = nearestIn(usual, centre);
+    return other !== node && Math.hypot(x - centre.x, y - centre.y) < g.disc;
+  };
+  return clockwise(g).some(covers) ? boxAround(shifted(nodeAt(g, node), outer), size) : usual;
 }
 
-/** A mark with more than `namesMax` suspects counts them. */
 export function drawBadge(
   g: Geometry,
   node: number,
   badge: Badge,
-  namesMax = Infinity,
+  style: BadgeStyle = {},
 ): DetectionLayer {
   const px = fontOf(g);
-  const text = textOf(badge, namesMax);
+  const text = textOf(badge, style);
   const ems = badge.is === 'age' ? WIDTHS.age : WIDTHS.padding + WIDTHS.letter * text.length;
   const box = boxOf(g, node, ems);
   const at = `translate(${pt({ x: box.left, y: box.top })})`;

@@ -32,6 +32,8 @@ export interface Geometry {
   plain: boolean;
   /** The paper's Figure 2: each node stands on the circle, exactly at its only token. */
   onCircle: boolean;
+  /** If present, the nodes' cards stay outside this radius, clear of the band and the arrows. */
+  cardsFrom?: number;
   rows: number;
   /** From one row to the next. */
   rowApart: number;

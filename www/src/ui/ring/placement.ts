@@ -27,7 +27,7 @@ const COLLISION_COST = 10_000;
 const DETACHED_COST = 2000;
 /** For a card that is nearest to its own node, but in line with another. */
 const DOUBT_COST = 120;
-/** On a phone, such a card can also touch that other node. A detached card is clearer. */
+/** For a card that on a phone also touches that node, or is inside `cardsFrom`. A detached card is clearer. */
 const TOUCH_COST = 3000;
 /** Every other node must be this much further from a card than its own; `CLEAR_PX` is better. */
 const NEARER_PX = 4;
@@ -48,6 +48,10 @@ export const nearestIn = (box: Box, { x, y }: Point): Point => ({
   x: clamp(x, box.left, box.right),
   y: clamp(y, box.top, box.bottom),
 });
+
+/** Returns the least distance between a node's centre and its card. */
+export const cardReach = ({ disc, orbit, cardsFrom = 0 }: Geometry): number =>
+  Math.max(disc, cardsFrom - orbit);
 
 /** The inner loop of the placement, so it avoids allocation and the slow `Math.hypot`. */
 function distance(box: Box, { x, y }: Point): number {
@@ -93,7 +97,7 @@ export class Placer {
   /** Places a node's card `gap` away from its disc, nearer to it than to any other node. */
   atNode(node: number, gap: number, size: Size): Placed {
     const distances = [...EXTRA_DISTANCES, ...DETACHED_DISTANCES];
-    const candidates = this.#around(nodeAt(this.g, node), this.g.disc + gap, size, distances);
+    const candidates = this.#around(nodeAt(this.g, node), cardReach(this.g) + gap, size, distances);
     return this.#best(candidates, size, node);
   }
 
@@ -155,17 +159,18 @@ export class Placer {
   #ambiguity(box: Box, owner?: number): number {
     const home = this.#nodes[owner ?? -1];
     if (!home) return 0;
-    const { disc } = this.g;
+    const { disc, cardsFrom = 0 } = this.g;
+    const isInside = distance(box, ORIGIN) < cardsFrom;
     const own = distance(box, home);
     const rivals = this.#nodes.filter((at) => at !== home && distance(box, at) < own + 2 * disc);
     const nearest = Math.min(...rivals.map((at) => distance(box, at)));
     if (nearest >= own + NEARER_PX) {
       const isDoubtful = !isInLine(box, home) && rivals.some((at) => isInLine(box, at));
-      if (isDoubtful && this.g.phone && nearest < disc + CLEAR_PX) return TOUCH_COST;
+      if (isInside || (isDoubtful && this.g.phone && nearest < disc + CLEAR_PX)) return TOUCH_COST;
       return 5 * Math.max(0, CLEAR_PX - (nearest - own)) + (isDoubtful ? DOUBT_COST : 0);
     }
     // A detached card must not look attached to any node, except by its leader line.
-    const isApart = nearest >= disc + CLEAR_PX && leaderEnd(this.g, box, owner ?? 0);
+    const isApart = !isInside && nearest >= disc + CLEAR_PX && leaderEnd(this.g, box, owner ?? 0);
     return isApart ? DETACHED_COST : 100 * COLLISION_COST;
   }
 
