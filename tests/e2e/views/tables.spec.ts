@@ -25,6 +25,7 @@ test('the tables are opened by keyboard and say what the ring shows', async ({ p
   const drawn = await Promise.all(names.map((name) => ring.named(name)));
   await expect(page.getByRole('button', { name: 'Key cart:ann' })).toBeAttached();
   await viewButton(page).press('Enter');
+  await ring.button('More views').press('Enter');
   await ring.button(/^Tables /).press('Enter');
   await expect(page.getByRole('region', { name: 'As tables' })).toBeVisible();
 
