@@ -184,6 +184,7 @@ export const TIERS = {
       spec('views/views', 'folds the rest'),
       spec('walker/walker'),
       spec('whiteboard/controls'),
+      spec('whiteboard/places'),
       spec('whiteboard/phone'),
       spec('whiteboard/real', 'each engine keeps'),
       spec('whiteboard/real', 'a put waits'),

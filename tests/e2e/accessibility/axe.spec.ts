@@ -2,14 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { violations } from '../support/accessible';
-import {
-  animations,
-  type Face,
-  Playground,
-  preferExplore,
-  showView,
-  stallExperiments,
-} from '../support/page';
+import { animations, type Face, Playground, showView, stallExperiments } from '../support/page';
 
 /** Siblings, a crashed node, a suspicion and a hint: as much as the stage can show at once. */
 const FULL = {
@@ -62,7 +55,7 @@ for (const width of [1440, 900, 390]) {
     expect(await violations(page), 'a link').toEqual([]);
     await page.keyboard.press('Escape');
     await page
-      .getByRole('button', { name: /^Settings: / })
+      .getByRole('button', { name: /^Settings/ })
       .first()
       .press('Enter');
     await page.getByLabel('R', { exact: true }).fill('9');
@@ -149,8 +142,7 @@ test('axe finds nothing in an answer to Why?', async ({ page }) => {
 
 test('axe finds nothing in the panel of a start that failed', async ({ page }) => {
   await page.route('**/*.wasm', (route) => route.abort());
-  await preferExplore(page);
-  await page.goto('/');
+  await page.goto('/?explore');
   await expect(page.getByRole('alert')).toBeVisible();
   expect(await violations(page)).toEqual([]);
 });

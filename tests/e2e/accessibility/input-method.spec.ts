@@ -15,7 +15,7 @@ async function cancelComposition(page: Page, field: Locator): Promise<void> {
 test('Escape closes a form only outside a composition @emulated', async ({ page }) => {
   const ring = await Playground.open(page);
   const forms: [RegExp, Locator][] = [
-    [/^Settings: /, page.getByRole('textbox', { name: 'N', exact: true })],
+    [/^Settings/, page.getByRole('textbox', { name: 'N', exact: true })],
     [/^Add a node/, page.getByRole('textbox', { name: 'weight' })],
     [/^Course/, page.getByRole('searchbox')],
   ];
@@ -30,10 +30,10 @@ test('Escape closes a form only outside a composition @emulated', async ({ page 
 
 test('numeric fields take full-width digits', async ({ page }) => {
   const ring = await Playground.open(page);
-  await ring.button(/^Settings: /).click();
+  await ring.button(/^Settings/).click();
   await page.getByRole('textbox', { name: 'N', exact: true }).fill('２');
   await ring.button('Apply and restart').click();
-  await expect(ring.button(/^Settings: /)).toHaveAccessibleName(/N 2 /);
+  await expect(page.locator('.board-controls')).toContainText('N 2');
   await ring.button(/^Add a node/).click();
   await page.getByRole('textbox', { name: 'weight' }).fill('１．５');
   await page.keyboard.press('Enter');

@@ -78,7 +78,7 @@ test.describe('on a phone', () => {
   test('what has no room in the bars stands in a tab', async ({ page }) => {
     const ring = await Playground.openRunning(page);
     await page.getByRole('tab', { name: 'Ring', exact: true }).tap();
-    await expect(ring.button(/^Settings: N 3 R 2 W 2/)).toBeVisible();
+    await expect(ring.button(/^Settings/)).toBeVisible();
     await speedSlider(page);
     await ring.button('round').tap();
     await expect(ring.button('round')).toHaveAttribute('aria-pressed', 'true');

@@ -86,7 +86,7 @@ test('a link shows the student’s numbers in every view, and takes new ones', a
   await friend.locator('button.nrw').click();
   await field(friend, 'N').fill('2');
   await button(friend, 'Apply and restart').click();
-  await expect(friend.locator('button.nrw')).toContainText(/N\D*2/);
+  await expect(friend.locator('.board-controls')).toContainText('N 2');
   await expect(friend.locator('svg.ring .position').getByText('5/16')).toBeVisible();
   await friend.close();
 });

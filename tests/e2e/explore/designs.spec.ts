@@ -19,7 +19,7 @@ async function split(page: Page, tab = async (_name: string) => {}): Promise<Pla
   await page.goto('/');
   const ring = new Playground(page);
   await face(page, (it) => it.ready);
-  await ring.button('Explore').click();
+  await ring.button('Shop').click();
   await ring.button('Pause').click();
   await face(page, (it) => it.seek(5000));
   await tab('Actions');
@@ -201,6 +201,6 @@ test.describe('on a phone @emulated', () => {
 test('after a lesson the shop has its own speed, and so shows requests', async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await Reader.open(page, lessonNumber(2).title);
-  await new Playground(page).button('Explore').click();
+  await new Playground(page).button('Shop').click();
   await expect(page.locator('.request-outcome').first()).toBeAttached();
 });

@@ -1,7 +1,7 @@
 /** Explore opens calm: few controls, none of them on the drawing, and the rest on request. */
 
 import { expect, type Page, test } from '@playwright/test';
-import { Playground, preferExplore, SIX_NODES, unfoldTools } from '../support/page';
+import { Playground, SIX_NODES, unfoldTools } from '../support/page';
 
 /** Skip links appear only when they have the focus. */
 const CONTROLS =
@@ -34,7 +34,7 @@ test('the legend, the checks and the details of time appear on request', async (
   const ring = new Playground(page);
   for (const [opener, detail] of [
     [ring.button('Legend'), page.getByRole('list', { name: 'Message types' })],
-    [ring.button('Inspector'), page.getByRole('tablist', { name: 'Inspect' })],
+    [ring.button('Inspector'), page.getByRole('tablist', { name: 'Inspector' })],
     [page.getByRole('heading', { name: /^Checks/ }), page.getByRole('list', { name: 'Checks' })],
     [ring.button('Timeline'), page.getByRole('slider', { name: 'Speed' })],
   ] as const) {
@@ -44,17 +44,18 @@ test('the legend, the checks and the details of time appear on request', async (
   }
 });
 
-for (const chosen of ['Learn', 'Explore']) {
-  test(`after a tool, a guided scenario opens in ${chosen} as chosen`, async ({ page }) => {
-    if (chosen === 'Explore') await preferExplore(page);
-    await page.goto('/?course');
+for (const layout of ['learn', 'explore']) {
+  test(`after a tool, a guided scenario opens in the address’s layout, ${layout}`, async ({
+    page,
+  }) => {
+    await page.goto(`/?course&layout=${layout}`);
     await unfoldTools(page);
     await page.getByRole('button', { name: /^Futures/ }).click();
     await page.getByRole('button', { name: /^Scenario: / }).click();
     await page.getByRole('searchbox').fill('slow-node');
     await page.locator('.offer').first().click();
     await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
-    await expect(page.getByRole('region', { name: 'Time' })).toHaveCount(+(chosen === 'Explore'));
+    await expect(page.getByRole('region', { name: 'Time' })).toHaveCount(+(layout === 'explore'));
     await expect(page.getByRole('group', { name: /^Ring of/ })).toBeVisible();
   });
 }

@@ -23,7 +23,7 @@ test('a delete is sent from a card, and its tombstone is seen at every replica',
 
 test('in a ring that suspects by phi, a node tells its phi of each other', async ({ page }) => {
   const ring = await Playground.openRunning(page);
-  await page.getByRole('button', { name: /^Settings: / }).click();
+  await page.getByRole('button', { name: /^Settings/ }).click();
   const form = page.getByRole('dialog', { name: 'Ring settings' });
   await form.getByLabel('detector').selectOption({ label: 'gossip: phi accrual' });
   await form.getByLabel('phi threshold').fill('8');

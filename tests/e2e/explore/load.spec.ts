@@ -119,13 +119,13 @@ test('hints for many nodes stand in one stack that counts both', async ({ page }
 test('a quorum that is strict is chosen in the settings and told by the ring', async ({ page }) => {
   const ring = await Playground.open(page);
   await page
-    .getByRole('button', { name: /^Settings: / })
+    .getByRole('button', { name: /^Settings/ })
     .first()
     .press('Enter');
   await page.getByLabel('quorum type').selectOption('strict: only primary replicas count');
   await ring.button('Apply and restart').press('Enter');
   await expect(page.getByRole('dialog')).toHaveCount(0);
-  await expect(page.getByRole('button', { name: /^Settings: / })).toContainText('strict');
+  await expect(page.getByRole('button', { name: /^Settings/ })).toContainText('strict');
   await expect(page.getByRole('tabpanel', { name: 'This ring' })).toContainText(
     'fallback nodes may still store hints',
   );

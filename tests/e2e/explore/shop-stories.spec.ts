@@ -172,7 +172,7 @@ test('a stale read ends on both quorums, and survives Back, a reload and a link'
   const other = await page.context().newPage();
   await other.goto(await link.inputValue());
   await expect(other.locator('.quorum-card')).toHaveText(last);
-  await new Playground(other).button('Explore').click();
+  await new Playground(other).button('Shop').click();
   await expect(other.getByTestId('status')).toHaveText('Degraded');
   expect(await now(other)).toBe(before);
 });

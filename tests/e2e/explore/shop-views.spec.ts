@@ -75,15 +75,15 @@ test('a drag from outside partitions the ring, and run and ticks survive the liv
   await page.mouse.up();
   const reason = 'A to D, K and L are cut off from E to J.';
   await expect(page.locator('.reason')).toHaveText(reason);
-  await page.getByRole('link', { name: 'Live ring' }).click();
-  await page.getByRole('link', { name: 'Explore' }).click();
+  await page.getByRole('link', { name: 'Real nodes' }).click();
+  await page.getByRole('link', { name: 'Simulated' }).click();
   await expect(page.locator('.reason')).toHaveText(reason);
   await expect(tick).toContainText('Last result');
 });
 
 test('the same kill is replayed on 100 nodes, where the node has a label', async ({ page }) => {
   const ring = await degraded(page);
-  await page.getByRole('button', { name: /^Settings: / }).click();
+  await page.getByRole('button', { name: /^Settings/ }).click();
   await page.getByLabel('nodes', { exact: true }).fill('100');
   await ring.button('Replay my actions').click();
   await expect(page.locator('.dot-labels [data-state=crashed]')).toHaveText('E');

@@ -49,7 +49,7 @@ for (const [where, screen] of Object.entries(SCREENS)) {
       await page.goto('/');
       const ring = new Playground(page);
       await face(page, (it) => it.ready);
-      await ring.button('Explore').click();
+      await ring.button('Shop').click();
       await expect(status(page)).toHaveText('Healthy');
       await expect(page).toHaveURL(/\?explore$/);
       await expect(marks(page, 'whole')).toHaveAttribute('data-count', '120');
@@ -145,7 +145,7 @@ test('a drag rewinds, an action branches, and a link reproduces the run', async 
 test('the same fault is replayed under another setting', async ({ page }) => {
   const ring = await degraded(page);
   const end = await now(page);
-  await page.getByRole('button', { name: /^Settings: / }).click();
+  await page.getByRole('button', { name: /^Settings/ }).click();
   await page.getByLabel('quorum type').selectOption('primaries');
   await ring.button('Replay my actions').click();
   await expect(page.getByRole('dialog')).toHaveCount(0);

@@ -2,7 +2,7 @@
 
 import { readFileSync } from 'node:fs';
 import { expect, type Page, test } from '@playwright/test';
-import { type Face, Playground, preferExplore } from '../support/page';
+import { type Face, Playground } from '../support/page';
 
 const face = 'dynamo-playground';
 
@@ -13,8 +13,7 @@ test('a module that cannot be fetched is told in a sentence, not in an empty rin
   page,
 }) => {
   await page.route('**/*.wasm', (route) => route.abort());
-  await preferExplore(page);
-  await page.goto('/');
+  await page.goto('/?explore');
   const alert = page.getByRole('alert');
   await expect(alert).toContainText('The engine did not start');
   await expect(alert).toContainText('could not be loaded');
@@ -26,8 +25,7 @@ test('a server that sends something else as the module is named as the reason', 
   await page.route('**/*.wasm', (route) =>
     route.fulfill({ contentType: 'application/wasm', body: '<!doctype html><p>not here</p>' }),
   );
-  await preferExplore(page);
-  await page.goto('/');
+  await page.goto('/?explore');
   await expect(page.getByRole('alert')).toContainText('sent an invalid WebAssembly module');
 });
 
@@ -37,15 +35,13 @@ test('a policy that forbids WebAssembly is named as the reason', async ({ page }
     const headers = { ...response.headers(), 'content-security-policy': "script-src 'self'" };
     await route.fulfill({ response, headers });
   });
-  await preferExplore(page);
-  await page.goto('/');
+  await page.goto('/?explore');
   await expect(page.getByRole('alert')).toContainText('Content-Security-Policy of this page');
 });
 
 test('a browser without WebAssembly is told so', async ({ page }) => {
   await page.addInitScript(() => Reflect.deleteProperty(globalThis, 'WebAssembly'));
-  await preferExplore(page);
-  await page.goto('/');
+  await page.goto('/?explore');
   await expect(page.getByRole('alert')).toContainText('The simulator needs WebAssembly');
 });
 
@@ -155,8 +151,7 @@ test('a trap ends the engine, shows what is known, and the run can be handed on 
 
   // What was copied plays in a page that was not damaged.
   const sound = await context.newPage();
-  await preferExplore(sound);
-  await sound.goto(baseURL ?? '/');
+  await sound.goto(`${baseURL}?explore`);
   const ops = await sound.evaluate(
     async ([tag, text]) => {
       const { playground } = document.querySelector(tag ?? '') as unknown as { playground: Face };

@@ -1,7 +1,7 @@
 /** The first screen is drawn from the build's data while the engine is still downloading. */
 
 import { expect, type Page, test } from '@playwright/test';
-import { face, Playground, preferExplore, showView } from '../support/page';
+import { face, Playground, showView } from '../support/page';
 
 /** Opens the page without its engine, and returns the function that lets the engine load. */
 async function openWithoutEngine(page: Page, address = '/'): Promise<() => void> {
@@ -89,7 +89,7 @@ test('a view that is chosen early waits for the engine', async ({ page }) => {
 });
 
 /** Lets the engine open the first run, and holds back all calls from its first snapshot on. */
-async function openHalfway(page: Page): Promise<() => Promise<void>> {
+async function openHalfway(page: Page, address = '/'): Promise<() => Promise<void>> {
   await page.addInitScript(() => {
     const post = Worker.prototype.postMessage;
     const held: (() => void)[] = [];
@@ -103,15 +103,14 @@ async function openHalfway(page: Page): Promise<() => Promise<void>> {
       });
     };
   });
-  await page.goto('/');
+  await page.goto(address);
   await page.waitForFunction('globalThis.release');
   return () => page.evaluate('globalThis.release()');
 }
 
 for (const first of ['the first minute', 'the shop']) {
   test(`a lesson that is chosen while ${first} opens stays open`, async ({ page }) => {
-    if (first === 'the shop') await preferExplore(page);
-    const release = await openHalfway(page);
+    const release = await openHalfway(page, first === 'the shop' ? '/?explore' : '/');
     await page.getByRole('button', { name: /^Course/ }).click();
     await page.getByRole('button', { name: /^Start/ }).click();
     await release();

@@ -138,17 +138,18 @@ test('a switch keeps the run and is remembered, and a link keeps its layout', as
   await expect(field).toHaveValue(/#run=/);
   const link = await field.inputValue();
   await page.keyboard.press('Escape');
-  await ring.button('Inspect').click();
   const time = ((await stateOf(page)).now_ms / 1000).toFixed(3);
-  await expect(page.getByRole('timer')).toContainText(time);
-  expect(await face(page, (it) => it.digest())).toBe(digest);
-  await ring.button('Learn').click();
-  await ring.button('Inspect').click();
-  await expect(page.getByRole('timer')).toContainText(time);
-  await page.reload();
-  await expect(ring.button('Learn')).toBeVisible();
+  await ring.button('Whiteboard').click();
+  await ring.button('Show the whole run').click();
+  for (const load of [async () => {}, () => page.reload()]) {
+    await load();
+    await expect(page.getByRole('timer')).toContainText(time);
+    expect(await face(page, (it) => it.digest())).toBe(digest);
+  }
+  await ring.button(/^Back to lesson/).click();
+  await expect(page.locator('.app.learn')).toBeVisible();
   await page.goto(link);
-  await expect(ring.button('Inspect')).toBeVisible();
+  await expect(page.locator('.app.learn')).toBeVisible();
 });
 
 test('an embedded lesson has a large ring in a 740 px column', async ({ page }) => {

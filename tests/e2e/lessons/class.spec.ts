@@ -7,7 +7,7 @@ import { violations } from '../support/accessible';
 import { release } from '../support/deployments';
 import { Gossip } from '../support/gossip';
 import { afterLeases, insecure, test, transition } from '../support/lifecycle';
-import { animations, face, Playground, preferExplore } from '../support/page';
+import { animations, face, Playground } from '../support/page';
 import { lessonNumber } from '../support/reader';
 import { shownText } from '../support/text';
 
@@ -25,7 +25,6 @@ test.beforeAll(({ lan, presenterLink }) => {
 });
 
 async function openWall(page: Page): Promise<string> {
-  await preferExplore(page);
   await page.goto(url + secret);
   await page.getByRole('button', { name: /^Course/ }).click();
   await animations(page, 'skip');
@@ -462,7 +461,7 @@ test(
     await page.keyboard.press('q');
     const ring = new Playground(page);
     await ring.button('End presenting').press('Enter');
-    await ring.button('Explore').click();
+    await ring.button('Shop').click();
     await ring.button('Pause').click();
     await ring.unfold('East');
     await ring.button('Cut off East').click();

@@ -138,10 +138,9 @@ test('a teacher finds homework and the lecture without unfolding or scrolling', 
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('/?scenarios');
-  await expect(page.locator('.menu nav [aria-current=page]')).toHaveText('Explore');
   await button(page, /^Course:/).click();
   await expect(page.locator('.menu nav [aria-current=page]')).toHaveText('Course');
-  await expect(page.locator('.ways-in h3')).toHaveText(['Read', 'Learn', 'Teach']);
+  await expect(page.locator('.ways-in h3')).toHaveText(['Read', 'Study', 'Teach']);
   for (const name of [/^Practice$/, /^Open a class/])
     await expect(button(page, name)).toBeInViewport();
   await button(page, /^Set homework/).click();

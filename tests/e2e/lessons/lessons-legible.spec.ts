@@ -138,7 +138,7 @@ for (const [i, lesson] of LESSONS.entries()) {
       await expect(reader.ring.button('Run with last write wins')).toBeVisible();
     }
     if (number === '09') {
-      await reader.ring.button('Explore: add nodes in a holiday rush').click();
+      await reader.ring.button('Shop: add nodes in a holiday rush').click();
       await expect(page.getByTestId('status')).toHaveText('Overloaded');
     }
     if (number !== '06') return;

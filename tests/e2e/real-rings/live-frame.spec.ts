@@ -43,7 +43,7 @@ test('a data centre is switched off, and leaving says that it has ended the outa
     await main.click();
     await expect(main).toHaveText('Restart East', SLOW);
 
-    await shop.getByRole('link', { name: 'Simulated shop' }).click();
+    await shop.getByRole('link', { name: 'Simulated' }).click();
     await expect(main).toHaveText('Kill E', SLOW);
     await main.evaluate(() => history.back());
     await expect(shop.getByRole('alert')).toContainText('ended the outage of C, F, I and L.', SLOW);

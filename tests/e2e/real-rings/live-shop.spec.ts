@@ -2,7 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { violations } from '../support/accessible';
-import { Live, SLOW } from '../support/live';
+import { SLOW } from '../support/live';
 import { LiveShop } from '../support/live-shop';
 import { Machine } from '../support/nodes';
 
@@ -13,7 +13,8 @@ test.use({ viewport: { width: 1366, height: 768 } });
 
 test('a data centre’s window closes, and the shop goes on', async ({ page, browserName }) => {
   await page.goto('/');
-  await page.getByRole('link', { name: 'Live ring' }).click();
+  await page.getByRole('button', { name: 'Shop', exact: true }).click();
+  await page.getByRole('link', { name: 'Real nodes' }).click();
   const shop = new LiveShop(page);
   await expect(shop.main).toHaveText('Kill E', SLOW);
   const window = await shop.moveToWindow('East');
@@ -232,15 +233,9 @@ test('it works with a clicker, by ear and on a phone, and each ring keeps its ad
     await expect(part).toBeInViewport({ ratio: 0.99 });
   }
   expect(await violations(page)).toEqual([]);
-  await page.locator('.views summary').click();
-  await page.getByRole('link', { name: /^Whiteboard A few/ }).click();
-  await expect(new Live(page).main).toHaveText('Add milk', SLOW);
-  await expect(shop.nodes).toHaveCount(6);
-  await page.goBack();
+  await page.getByRole('link', { name: 'Simulated' }).click();
+  await page.getByRole('link', { name: 'Real nodes' }).click();
   await expect(shop.nodes).toHaveCount(12, SLOW);
-  await page.getByRole('link', { name: 'Simulated shop' }).click();
-  await page.locator('.task-menu summary').click();
-  await page.getByRole('link', { name: 'Shop on real nodes' }).click();
   await expect(page).toHaveURL(/\?live=shop$/);
 });
 

@@ -11,7 +11,7 @@ test('nobody lives twice', async ({ context }) => {
   const link = await a.invitation();
   const again = await Tab.open(context, `${link}&as=A`);
   await expect(
-    again.page.getByRole('heading', { name: 'The live ring is not running' }),
+    again.page.getByRole('heading', { name: 'The real nodes are not running' }),
   ).toBeVisible();
   await expect(again.page.getByRole('alert')).toContainText(
     'Node A is already running in another tab',
@@ -20,8 +20,8 @@ test('nobody lives twice', async ({ context }) => {
   await again.isMember();
   expect(await again.name()).toBe('B');
   // Closed, it can be lived again.
-  await a.page.getByRole('link', { name: 'Explore' }).click();
-  await expect(a.page.getByRole('button', { name: 'Explore', exact: true })).toBeVisible();
+  await a.page.getByRole('link', { name: 'Simulated' }).click();
+  await expect(a.page.getByRole('button', { name: 'Undo', exact: true })).toBeVisible();
   const back = await Tab.open(context, `${link}&as=A`);
   await back.isMember();
   expect(await back.name()).toBe('A');
@@ -46,7 +46,7 @@ test('without Web Locks a lease keeps a node from living twice', async ({
   await expect(b.page.getByRole('complementary', { name: 'Stores' })).toContainText('a lease');
   const again = await Tab.open(context, `${link}&as=Bee`);
   await expect(
-    again.page.getByRole('heading', { name: 'The live ring is not running' }),
+    again.page.getByRole('heading', { name: 'The real nodes are not running' }),
   ).toBeVisible({
     timeout: 15_000,
   });

@@ -1,11 +1,9 @@
 /** The page of a tab that has joined a ring: broken links, the menu, and tabs that are closed. */
 
 import { expect, test } from '@playwright/test';
-import { preferExplore } from '../support/page';
 import { Tab } from '../support/tab';
 
 test('an incomplete link is reported, and the simulator opens', async ({ page }) => {
-  await preferExplore(page);
   await page.goto('/#ring=teal.123');
   await expect(page.getByRole('alert')).toContainText('This ring link is incomplete');
   await expect(page.getByRole('button', { name: /^Node A, up/ })).toBeVisible();
@@ -15,8 +13,7 @@ test('a lone node says what it lacks, and the menu finds its ring again', async 
   const tab = await Tab.found(context);
   const { page } = tab;
   await expect(page.getByTestId('caption')).toContainText('The ring has 1 node, too few');
-  await preferExplore(page);
-  await page.goto('/');
+  await page.goto('/?explore');
   await page.getByRole('button', { name: /^Scenario: / }).click();
   await page.getByRole('button', { name: /^Ring teal/ }).click();
   await tab.isMember();

@@ -14,8 +14,7 @@ for (const { name, fragment, at_ms, digest } of links) {
     await page.goto(`/${fragment}`);
     const ring = new Playground(page);
     await expect(ring.node('A')).toBeVisible();
-    // They open in Explore, even on a first visit.
-    await expect(ring.button('Learn')).toBeVisible();
+    await expect(page.locator('.app:is(.whiteboard, .shop)')).toBeVisible();
     expect(await face(page, (it) => it.digest())).toBe(digest);
     expect((await face(page, (it) => it.state())).now_ms).toBe(at_ms);
     await expect(page.getByRole('alert')).toHaveCount(0);

@@ -6,7 +6,7 @@ import { type BrowserContext, expect, type Page, test } from '@playwright/test';
 import type { DynamoPlaygroundElement } from '../../../www/src/shell/public';
 import { violations } from '../support/accessible';
 import { SECRET } from '../support/nodes';
-import { type Face, face, Playground, preferExplore } from '../support/page';
+import { type Face, face, Playground } from '../support/page';
 import { LESSONS, lessonNumber } from '../support/reader';
 
 const POLICY = "script-src 'self' 'wasm-unsafe-eval'; style-src 'self'";
@@ -144,7 +144,6 @@ test('a link far into a run opens where no worker may start', { tag: '@emulated'
 });
 
 test('what is asked for and is not there is told, to people and to the page', async ({ page }) => {
-  await preferExplore(page);
   await page.goto('/?lesson=99');
   const notice = page.getByText(`lesson: found 99, allowed 1 to ${LESSONS.length}`);
   await expect(notice).toBeVisible({ timeout: 30_000 });

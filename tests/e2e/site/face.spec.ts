@@ -2,7 +2,7 @@
 
 import { expect, type Page } from '@playwright/test';
 import { test } from '../support/light';
-import { type Face, face, Playground, preferExplore, speedSlider } from '../support/page';
+import { type Face, face, Playground, speedSlider } from '../support/page';
 
 const SCENARIO = {
   version: 1,
@@ -132,8 +132,7 @@ test('what is asked while a link opens waits, and is answered by the run it lead
 });
 
 test('what is asked before there is a page waits for it', async ({ page }) => {
-  await preferExplore(page);
-  await page.goto('/', { waitUntil: 'commit' });
+  await page.goto('/?explore', { waitUntil: 'commit' });
   const names = await page.evaluate(async () => {
     await customElements.whenDefined('dynamo-playground');
     const { playground } = document.querySelector('dynamo-playground') as unknown as {
@@ -147,8 +146,7 @@ test('what is asked before there is a page waits for it', async ({ page }) => {
 
 test('where no run ever comes, calls fail with the reason', async ({ page }) => {
   await page.route('**/*.wasm', (route) => route.abort());
-  await preferExplore(page);
-  await page.goto('/');
+  await page.goto('/?explore');
   const reasons = await page.evaluate(async () => {
     const { playground } = document.querySelector('dynamo-playground') as unknown as {
       playground: Face;

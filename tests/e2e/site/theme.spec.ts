@@ -24,6 +24,12 @@ async function expectTheme(page: Page, theme: string): Promise<void> {
   await expect(page.locator('body')).toHaveCSS('background-color', theme === 'dark' ? DARK : WHITE);
 }
 
+/** Returns a link to another document of the page. */
+async function realNodes(page: Page) {
+  await page.getByRole('button', { name: 'Shop', exact: true }).click();
+  return page.getByRole('link', { name: 'Real nodes' });
+}
+
 test('the site follows the system until a choice, which the article shares', async ({
   page,
   context,
@@ -34,7 +40,7 @@ test('the site follows the system until a choice, which the article shares', asy
   await expectTheme(page, 'dark');
   expect(await stored(page)).toBeNull();
   await choose(page, 'Projector');
-  await expect(page.getByRole('link', { name: 'Live ring' })).toHaveAttribute('href', '?live=shop');
+  await expect(await realNodes(page)).toHaveAttribute('href', '?live=shop');
   const article = await context.newPage();
   await article.goto(ARTICLE);
   await expectTheme(article, 'projector');
@@ -51,7 +57,7 @@ test('a theme in the address wins without being stored, until the next choice', 
 }) => {
   await page.goto('/?theme=dark');
   await expectTheme(page, 'dark');
-  await expect(page.getByRole('link', { name: 'Live ring' })).toHaveAttribute('href', /theme=dark/);
+  await expect(await realNodes(page)).toHaveAttribute('href', /theme=dark/);
   expect(await stored(page)).toBeNull();
   await page.goto('/?live&theme=dark');
   await choose(page, 'Projector');
@@ -81,7 +87,7 @@ test('unknown themes are ignored, and a choice works without storage', async ({ 
   await page.evaluate(`void (Storage.prototype.setItem = () => { throw new Error('full'); })`);
   await choose(page, 'Dark');
   await expectTheme(page, 'dark');
-  await expect(page.getByRole('link', { name: 'Live ring' })).toHaveAttribute('href', /theme=dark/);
+  await expect(await realNodes(page)).toHaveAttribute('href', /theme=dark/);
 });
 
 test('an element and a frame stay dark, and store no choice', async ({ page }) => {

@@ -199,8 +199,7 @@ test('a killed worker of the live ring recovers in WebKit', async ({ pair }) => 
     await choose(pair, 'Restart', 'C');
     await pair.find(STATUS, 'Recovered');
     await check('live-recovered');
-    await pair.click('A busy shop', '.views summary');
-    await pair.click('Whiteboard', '.view-list button');
+    await pair.click('Whiteboard');
     await pair.find('.live.whiteboard');
   }
   await pair.resize(LAPTOP);

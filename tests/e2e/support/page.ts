@@ -29,14 +29,6 @@ export async function stallExperiments(page: Page): Promise<void> {
   });
 }
 
-/** Makes this browser a returning visitor who chose Explore. A first visit opens in Learn. */
-export async function preferExplore(page: Page): Promise<void> {
-  // A blank or sandboxed page has no storage.
-  await page
-    .context()
-    .addInitScript("try { localStorage.setItem('dynamo-playground.layout', 'explore') } catch {}");
-}
-
 /** The automation face, as a test's own code in the page sees it. */
 export interface Face {
   ready: Promise<void>;
@@ -60,7 +52,7 @@ export interface Face {
 export const face = <T>(page: Page, ask: (face: Face) => T | Promise<T>): Promise<T> =>
   page.evaluate(`(${ask})(document.querySelector('dynamo-playground').playground)`) as Promise<T>;
 
-/** The button of Explore's menu of views, which names the one on the stage. */
+/** The button of the menu of views, which names the one on the stage. */
 export const viewButton = (page: Page): Locator => page.locator('.views summary');
 
 export async function showView(page: Page, name: string): Promise<void> {
@@ -80,7 +72,7 @@ export async function speedSlider(page: Page): Promise<Locator> {
 }
 
 export async function newSeed(page: Page): Promise<void> {
-  await page.getByRole('button', { name: /^Settings: / }).click();
+  await page.getByRole('button', { name: /^Settings/ }).click();
   await page.getByRole('button', { name: 'New seed' }).click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
 }
@@ -102,18 +94,17 @@ export class Playground {
     this.tasks = page.getByRole('list', { name: 'Tasks' }).getByRole('listitem');
   }
 
-  /** Opens Explore, and pauses it: a running ring redraws constantly, and changes under the test. */
+  /** Opens a ring, and pauses it: a running ring redraws constantly, and changes under the test. */
   static async open(page: Page, address = SIX_NODES): Promise<Playground> {
     const playground = await Playground.openRunning(page, address);
     await face(page, (it) => it.pause());
     return playground;
   }
 
-  /** Opens Explore as a visitor finds it, with time passing. */
+  /** Opens a ring as a visitor finds it, with time passing. */
   static async openRunning(page: Page, address = SIX_NODES): Promise<Playground> {
     const failures: string[] = [];
     page.on('pageerror', (error) => failures.push(error.message));
-    await preferExplore(page);
     await page.goto(address);
     const playground = new Playground(page);
     await expect(playground.node('A')).toBeVisible();

@@ -124,9 +124,19 @@ export class Checks {
     }
     if (layout === 'lecture') return;
     const header = this.page.locator('.masthead nav:visible');
-    await expect(header, `the header of ${place}`).toContainText(
-      /Course\s*Whiteboard\s*Explore\s*Live ring/,
-    );
+    await expect(header, `the header of ${place}`).toContainText(/Course\s*Whiteboard\s*Shop/);
+    const [first] = new URL(this.page.url()).searchParams.keys();
+    const isInCourse = /^(page|figure|puzzles)/.test(place) || layout === 'learn';
+    const isLed = first === 'lesson' || first === 'demonstration';
+    const shown = async () => {
+      if (isInCourse || isLed) return 'Course';
+      if (await this.page.locator('.app.in-story').count()) return /Whiteboard|Shop/;
+      return (await this.page.locator('.app.shop').count()) ? 'Shop' : 'Whiteboard';
+    };
+    const name = await shown();
+    const current = header.locator('[aria-current=page]').first();
+    await expect(current, `the highlighted place of ${place}`).toHaveText(name);
+    if (first === 'explore' || first === 'whiteboard') expect(title).toMatch(name);
   }
 
   async #controlsAreReachable(): Promise<void> {

@@ -108,7 +108,7 @@ async function kill(walk: Walk, pick: number): Promise<void> {
 
 async function explore(walk: Walk): Promise<void> {
   await dismiss(walk);
-  await press(walk, '.to-course + button, .masthead a[href^="?explore"]');
+  await press(walk, '.to-whiteboard');
 }
 
 type Move = (walk: Walk, pick: number) => Promise<unknown>;

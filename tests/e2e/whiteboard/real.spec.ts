@@ -45,7 +45,10 @@ test('each engine keeps its own keys, and a reload says that the contexts are go
 });
 
 test('a put waits for nodes that are still starting', async ({ page }) => {
-  const { promise: isPut, resolve } = Promise.withResolvers<void>();
+  let resolve = (): void => {};
+  const isPut = new Promise<void>((done) => {
+    resolve = done;
+  });
   await page.route(/dynamo_peer.*\.wasm/, (route) => isPut.then(() => route.continue()));
   await page.goto('/?live');
   const board = Whiteboard.on(page);

@@ -6,8 +6,6 @@ import { Whiteboard } from '../support/whiteboard';
 
 test.beforeEach(({ page }) => animations(page, 'skip'));
 
-const storedLayout = "localStorage.getItem('dynamo-playground.layout')";
-
 test('the header leads there, and a link, the views and the settings keep the whiteboard', async ({
   page,
 }) => {
@@ -39,7 +37,6 @@ test('the header leads there, and a link, the views and the settings keep the wh
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(board.card('Ann')).toBeVisible();
   expect(JSON.parse(await face(page, (it) => it.scenario())).config.quorum).toBe('strict');
-  expect(await page.evaluate(storedLayout)).toBeNull();
 });
 
 test('the first minute goes on at the whiteboard, with Ann’s context', async ({ page }) => {
@@ -83,7 +80,6 @@ test('a lesson and its lecture open a copy, and return to the same screen', asyn
   await page.keyboard.press('o');
   await expect(page.locator('.wall')).toBeVisible();
   expect(await face(page, (it) => it.digest())).toBe(before[1]);
-  expect(await page.evaluate(storedLayout)).toBeNull();
 });
 
 test('a lesson on the whiteboard hides the table and the open node during a question', async ({

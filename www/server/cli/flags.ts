@@ -66,7 +66,7 @@ export const usage = (
   --origin ORIGIN      allow browser requests from this origin, as well as from localhost
   --lan                allow a --listen address other than loopback
   --allow-faults       let anybody with the secret kill this node, erase its journal and
-                       partition it, as the Live ring page does
+                       partition it, as the whiteboard and the shop do
   --world              serve POST /run instead, which runs a scenario and returns its result
 
 These settings must be the same on every node. A node stores them, and uses them again if you

@@ -105,10 +105,15 @@ class Directory {
     return { name, about, open: () => ui.guard(ui.go({}).then(act)) };
   }
 
-  #example({ id, title, keywords }: Example): Entry {
+  #example({ id, title, keywords, scenario }: Example): Entry {
     const subject = { kind: 'scenario', id } as const;
     const isCurrent = isSameSubject(this.parts.app.run.subject, subject);
-    const to: Destination = { subject, isFresh: isCurrent };
+    const isOnBoard = this.parts.app.ui.isWhole && !scenario.guide;
+    const to: Destination = {
+      subject,
+      isFresh: isCurrent,
+      layout: isOnBoard ? 'explore' : undefined,
+    };
     return { ...this.#entry(...splitTitle(title), to), keywords, isCurrent };
   }
 

@@ -3,7 +3,6 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { textOf } from '../features/figures/test-support';
 import { FirstMinute } from '../features/first-minute/first-minute';
-import { chooseLayout } from '../state/layout';
 import { kill } from '../state/shop.test-support';
 import { openTab } from './navigation/tab.test-support';
 
@@ -39,7 +38,7 @@ test.each([
   'in %s, whether a passage follows a visitor’s kill is %s',
   async (layout, hasPassage) => {
     const { app, offers } = await withMilk();
-    chooseLayout(app.ui, layout);
+    app.ui.adjust({ layout });
     const killed_ms = app.run.frame.now;
     await app.actions.act(kill('C'));
     await offers(/Add eggs$/);

@@ -1,14 +1,14 @@
-/** The simulator's header, in Learn, in Explore, and on the pages that cover them. */
+/** The simulator's header: in the course, beside a ring, and on the pages that cover them. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { checksSummary } from '../features/checks/checks';
 import { askForCode, hostsClasses, resumer } from '../features/classroom/entry';
-import { canLearn, isFirstMinute, isLearn } from '../state/layout';
-import type { RunView } from '../state/run-store';
-import { isShop } from '../state/shop/scenario';
-import { openWhiteboard } from '../state/ways';
-import { current, header, placeLink, quorumSettings } from '../ui/header';
+import { engineOf, type RingPlace } from '../state/engines';
+import { isLearn } from '../state/layout';
+import { TO_SHOP } from '../state/place';
+import { opensCopy, openWhiteboard } from '../state/ways';
+import { header } from '../ui/header';
 import { ARTICLE, ARTICLE_TITLE, hasManual, MANUAL, manualLink } from '../ui/manual';
+import { type PlaceName, placeLinks } from '../ui/places';
 import { sourceLink } from '../ui/repository';
 import type { Parts } from './parts';
 
@@ -23,86 +23,39 @@ export function learnHeader(parts: Parts): TemplateResult {
   return headerWith(parts, middle);
 }
 
-export function exploreHeader(parts: Parts, offersLearn: boolean): TemplateResult {
-  const { app, menu, views, door } = parts;
-  // A class has its own name, and no other scenario to choose.
-  const name = app.ui.room?.title;
-  const learn = html`<button class="quiet switch" ?disabled=${door.writing !== null}
-    title="Show only the ring and the caption" @click=${() => parts.switchLayout('learn')}
-    >Learn</button>`;
-  const middle = html`<div class="bar" role="toolbar" aria-label="Scenario">
-    ${name ? html`<span class="scenario"><b>${name}</b></span>` : menu.button()} ${views.menu()}
-    ${app.ui.isPhone ? nothing : settingsButton(parts)}
-    <span class="quiet checks" role="group" aria-label="Checks">${checksSummary(app)}</span>
-    ${canLearn(app) && offersLearn ? learn : nothing} ${app.ui.isPhone ? nothing : classButton(parts)}</div>`;
-  return headerWith(parts, middle, 'top');
-}
-
-/** A lesson has this button in its own panel. */
-function classButton({ app: { run, ui, guide } }: Parts): TemplateResult | typeof nothing {
-  if (!ui.isWhole || ui.room || guide.isLesson || !isShop(run)) return nothing;
-  return html`<button class="quiet" title="Let students follow and vote by phone"
-    @click=${() => ui.emit('class')}>Class</button>`;
-}
-
 export const pageHeader = (parts: Parts): TemplateResult =>
   header({ host: parts.host, middle: nothing, links: places(parts), toggleKeys: parts.toggleKeys });
 
-export const headerWith = (parts: Parts, middle: unknown = nothing, look = ''): TemplateResult =>
-  header({ host: parts.host, middle, links: links(parts), toggleKeys: parts.toggleKeys, look });
-
-/** A participant follows the class, and a presenter must stay in the simulator. */
-function places({ app, menu, host }: Parts): TemplateResult | typeof nothing {
-  const { ui } = app;
-  if (ui.room?.title) return nothing;
-  const { page, subject } = ui.place;
-  const isInCourse = isLearn(app) || ['lesson', 'demonstration'].includes(subject.kind);
-  const isOnBoard = !page && subject.kind === 'whiteboard';
-  const isExploring = page ? page.kind === 'scenarios' : !isInCourse && !isOnBoard;
-  const ring = !page &&
-    isExploring &&
-    subject.kind === 'shop' && { view: '', draft: null, story: null };
-  const resume = resumer(app);
-  return html`${resume ? html`<button class="btn" @click=${resume}>Resume class</button>` : nothing}
-    <button class="quiet to-course" aria-haspopup="dialog"
-      aria-expanded=${menu.page === 'course'} aria-current=${current(!isExploring && !isOnBoard)}
-      aria-label="Course: lessons, practice and teaching"
-      @click=${ui.link({ page: { kind: 'course' } })}>Course</button>
-    <button class="quiet to-whiteboard" aria-current=${current(isOnBoard)}
-      @click=${() => openWhiteboard(app)}>Whiteboard</button>
-    <button class="quiet to-explore" aria-current=${current(isExploring)}
-      @click=${ui.link({ subject: { kind: 'shop' }, layout: 'explore', ...ring })}>Explore</button>
-    ${ui.isWhole && !ui.room ? placeLink(host, 'live=shop', 'Live ring', 'quiet to-live') : nothing}`;
-}
-
-function links(parts: Parts): TemplateResult {
-  const { app, share } = parts;
-  const hasRun = !['figure', 'puzzles'].includes(app.ui.place.subject.kind);
-  const inspect = html`<button class="quiet switch" @click=${() => parts.switchLayout('explore')}
-    title="Show this run on the whiteboard, with every view and the timeline">Inspect</button>`;
-  return html`${isLearn(app) && hasRun && !isFirstMinute(app) ? inspect : nothing} ${places(parts)}
+export function headerWith(parts: Parts, middle: unknown = nothing, look = ''): TemplateResult {
+  const { host, share, toggleKeys } = parts;
+  const links = html`${places(parts)}
     <button class="quiet share" aria-haspopup="dialog" aria-expanded=${share.isOpen}
       title="A link to this moment" @click=${share.toggle}>Share</button>`;
+  return header({ host, middle, links, toggleKeys, look });
 }
 
-const REPAIRS = {
-  read_repair: 'read repair',
-  hinted_handoff: 'handoff',
-  anti_entropy: 'anti-entropy',
-};
-
-/** Names the quorum type, and the settings that can cost data or prevent a recovery. */
-function modesOf({ snap, settings, versioning }: RunView): string {
-  const off = Object.entries(REPAIRS).filter(([name]) => !settings[name as keyof typeof REPAIRS]);
-  const repairs = off.length > 1 ? `${off.length} repairs` : off[0]?.[1];
-  const modes = [snap?.ring.quorum, versioning === 'last-write-wins' && 'last write wins'];
-  if (settings.profile === 'production') modes.push('production');
-  return [...modes, repairs && `${repairs} off`].filter(Boolean).join(', ');
+export function shownPlace({ app, modes }: Parts): PlaceName {
+  const { page, subject } = app.ui.place;
+  const isInCourse = page || isLearn(app) || ['lesson', 'demonstration'].includes(subject.kind);
+  if (isInCourse) return 'course';
+  // Until the shop's run has opened, the mode is that of the last run.
+  return subject.kind === 'shop' ? 'shop' : (modes.active.place ?? 'course');
 }
 
-/** Shows N, R and W, and opens all settings. */
-export function settingsButton({ app, settings }: Parts): TemplateResult {
-  return html`<div class="setup"><button class="nrw" aria-haspopup="dialog"
-    aria-expanded=${settings.isOpen} title="Ring settings" @click=${settings.toggle}
-    >${quorumSettings(app.run.snap?.ring, modesOf(app.run))}<i class="caret"></i></button></div>`;
+/** A participant follows the class. A presenter and an embedded element stay in the simulator. */
+function places(parts: Parts): TemplateResult | typeof nothing {
+  const { app, host } = parts;
+  const { ui } = app;
+  if (ui.room?.title) return nothing;
+  const shown = shownPlace(parts);
+  const isSimulated = (place: RingPlace): boolean =>
+    !ui.isWhole || Boolean(ui.room) || place === shown || engineOf(place) === 'simulated';
+  const toRing = shown === 'shop' && { view: '', draft: null, story: null };
+  const resume = resumer(app);
+  return html`${resume ? html`<button class="btn" @click=${resume}>Resume class</button>` : nothing}
+    ${placeLinks(host, shown, {
+      course: ui.link({ page: { kind: 'course' } }),
+      whiteboard: (opensCopy(app) || isSimulated('whiteboard')) && (() => openWhiteboard(app)),
+      shop: isSimulated('shop') && ui.link({ ...TO_SHOP, ...toRing }),
+    })}`;
 }

@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { rowsOf } from '../features/timeline/branches';
 import type { UiState } from '../state/ui-state';
+import { frame } from '../ui/frame';
 import { keyPanel, type Settings } from '../ui/keyhelp';
 import { notice } from '../ui/notice';
 import { pageHeader } from './header';
@@ -39,13 +40,12 @@ export class Layout {
     });
   }
 
-  /** All modes share one stage element, so that switching keeps the view and its canvas. */
   template(preferences: Settings): TemplateResult {
     const parts = this.#parts;
     const { app, views, panic, settings, share, pages, experiments } = parts;
     const { fatal } = app.run;
-    const { look, header, guide, view, caption, controls, footer, details, tabs, timeline } =
-      parts.modes.screen(widgetsOf(parts, preferences, this.#drawer));
+    const screen = parts.modes.screen(widgetsOf(parts, preferences, this.#drawer));
+    const { view, caption, controls, details, tabs } = screen;
     const isBusy =
       parts.router.isBusy ||
       app.guide.jumpTarget !== null ||
@@ -54,21 +54,20 @@ export class Layout {
       Boolean(app.ui.stories?.isSearching);
     const isCovered = app.ui.place.page !== null;
     const keys = parts.areKeysShown ? keyPanel(preferences, parts.toggleKeys) : nothing;
-    return html`${pages.template(() => [pageHeader(parts), keys])}
-    <div ?inert=${isCovered} aria-busy=${isBusy}
-      class="app ${look} ${fatal ? 'stopped' : ''} ${app.speaker.isDark ? 'blank' : ''}
-      ${rowsOf(app) ? 'has-runs' : ''}" .style=${`--rows:${rowsOf(app)}`}>
-      ${header?.()} ${guide?.()}
-      <main class="stage" id="stage" aria-label="Stage">
-        ${views.template(view?.())} ${caption && (app.ui.room?.caption?.() ?? caption())} ${controls?.()}
+    const cover = pages.template(() => [pageHeader(parts), keys]);
+    const grid = frame(screen, {
+      look: `${fatal ? 'stopped' : ''} ${app.speaker.isDark ? 'blank' : ''}`,
+      stage: html`${views.template(view?.())} ${caption && (app.ui.room?.caption?.() ?? caption())} ${controls?.()}
         ${app.playback.player.isLagging ? LAG_NOTE : nothing}
-        ${notice(app)} ${parts.download.template()} ${replayProgress(app.ui)} ${app.ui.room?.stage?.()} ${panic.template()}
-      </main> ${footer?.()}
-      ${tabs ? this.#sheet.template(tabs, details) : details?.()} ${timeline?.()}
-      ${app.ui.room?.bar()}
-      ${settings.template()} ${share.template()} ${experiments.template()}
-      ${isCovered ? nothing : keys}
-    </div>`;
+        ${notice(app)} ${parts.download.template()} ${replayProgress(app.ui)} ${app.ui.room?.stage?.()} ${panic.template()}`,
+      sheet: tabs && this.#sheet.template(tabs, details),
+      dialogs: html`${app.ui.room?.bar()} ${settings.template()} ${share.template()} ${experiments.template()}
+        ${isCovered ? nothing : keys}`,
+      isCovered,
+      isBusy,
+      branches: rowsOf(app),
+    });
+    return html`${cover} ${grid}`;
   }
 }
 

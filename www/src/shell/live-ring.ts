@@ -8,6 +8,7 @@ import { LivePage } from '../features/live/page';
 import { WindowPage } from '../features/live/window-page';
 import type { Visit } from '../live/hosting/tab-nodes';
 import { WINDOW_PARAMETER } from '../live/hosting/window-marks';
+import { latestRealPlace, rememberEngine, rememberRing } from '../state/engines';
 import { announce } from './announce';
 import { layoutWidth } from './layout-width';
 import { liveShop } from './live-shop';
@@ -33,7 +34,11 @@ export function openRing(
   if (link && watches && zone) return openWindow(new WindowPage(link, zone, host));
   const code = link ? classCodeOf(link) : undefined;
   const kind = watches && !code ? 'watch' : 'join';
-  const isShop = query.get('live') === 'shop' && !code;
+  // A class and the stress test are no choice of an engine.
+  const isChoice = !code && !query.has('stress');
+  if (isChoice) rememberRing(link ? { name: link.ring, isJoined: !watches } : undefined);
+  const isShop = !code && (watches ? query.get('live') === 'shop' : latestRealPlace() === 'shop');
+  if (isChoice) rememberEngine(isShop ? 'shop' : 'whiteboard', 'real');
   const visit: Visit = link
     ? { kind, link, isShop, isClass: code !== undefined }
     : { kind: 'own', isShop };

@@ -9,7 +9,6 @@ import { storesTable } from '../features/whiteboard/stores';
 import type { RingPort } from '../state/ring-port';
 import { adopt } from '../ui/adopt';
 import type { BoardHooks, BoardRegions, BoardView } from '../ui/board-view';
-import { styles as switchStyles } from '../ui/engine-switch';
 import type { Screen } from '../ui/mode';
 import { Sheet } from './sheet';
 
@@ -48,6 +47,6 @@ export function liveWhiteboard(ring: RingPort, host: LitElement, hooks: BoardHoo
     screen,
     clicker: () => boardScreen.clicker(),
     shortcut: (press) => boardScreen.shortcut(press),
-    stop: adopt(host.shadowRoot, styles + switchStyles),
+    stop: adopt(host.shadowRoot, styles),
   };
 }

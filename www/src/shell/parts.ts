@@ -11,9 +11,9 @@ import { Speaker, type WithSpeaker } from '../features/lessons/speaker';
 import { Tools } from '../features/ring/tools';
 import { TimeBar } from '../features/timeline/time';
 import type { App } from '../state/app';
-import { chooseLayout, isLearn } from '../state/layout';
+import { rememberEngine } from '../state/engines';
+import { isLearn } from '../state/layout';
 import { plainText } from '../state/node-marks';
-import type { LayoutName } from '../state/place';
 import { isShop } from '../state/shop/scenario';
 import { tabMemory } from '../state/tab-memory';
 import { Visits } from '../state/visits';
@@ -203,6 +203,11 @@ export class Parts {
     this.views.rendered(this.router.isBusy);
     this.modes.whiteboard.loaded?.figure?.rendered();
     this.time.attach();
+    const { isWhole, place } = this.app.ui;
+    const { kind, id } = place.subject;
+    // A lesson's copy is always simulated, so it is no choice of an engine.
+    if (isWhole && !place.page && !id && (kind === 'whiteboard' || kind === 'shop'))
+      rememberEngine(kind, 'simulated');
     const isFatal = this.app.run.fatal !== null;
     // The crash panel replaces the ring, so it takes the focus.
     if (isFatal && !this.#wasFatal) this.focusAfterRender('.panic[tabindex]');
@@ -225,14 +230,6 @@ export class Parts {
     this.door.stop();
     this.time.detach();
     this.app.actions.stop();
-  }
-
-  switchLayout(layout: LayoutName): void {
-    const { ui, guide } = this.app;
-    // Learn has no menu of views: a lesson chooses the view, and otherwise it is the ring.
-    if (layout === 'learn' && !guide.isLesson) ui.showView('');
-    chooseLayout(ui, layout);
-    this.focusAfterRender('button.switch');
   }
 
   toggleKeys = (): void => {

@@ -11,7 +11,7 @@ import { leadsToSeat } from '../features/classroom/seat';
 import { type App, createApp } from '../state/app';
 import { pressOf } from '../state/key-press';
 import { actionFor } from '../state/keys';
-import { isLayoutName, storedLayout } from '../state/layout';
+import { isLayoutName } from '../state/layout';
 import { withoutPunctuation } from '../state/punctuation';
 import { takeLink } from '../state/ring-address';
 import { takeServerSecret } from '../state/server-secret';
@@ -140,6 +140,8 @@ export class DynamoPlayground extends LitElement {
       this.#begin();
       window.addEventListener('hashchange', this.#linked);
       window.addEventListener('resize', this.#fitWall, { signal });
+      // While the page was in the back/forward cache, a place may have changed its engine.
+      window.addEventListener('pageshow', () => this.requestUpdate(), { signal });
     }
     this.#forced.addEventListener('change', this.#recoloured);
     const keyboard: HTMLElement | Window = this.isWhole ? window : this;
@@ -248,8 +250,7 @@ export class DynamoPlayground extends LitElement {
     app.ui.excerpt = this.excerpt;
     const { layout, explore } = this.params();
     if (this.isWhole && leadsToSeat()) app.ui.chosenLayout = 'explore';
-    else if (isLayoutName(layout)) app.ui.chosenLayout = layout;
-    else app.ui.chosenLayout = this.isWhole ? storedLayout() : 'learn';
+    else app.ui.chosenLayout = isLayoutName(layout) ? layout : 'learn';
     app.ui.adjust({ layout: typeof explore === 'string' ? 'explore' : app.ui.chosenLayout });
     announce(app, this);
     this.#parts = new Parts(app, this, this.#announcer);
@@ -325,7 +326,8 @@ export class DynamoPlayground extends LitElement {
 
   #page(): TemplateResult | typeof nothing {
     if (this.#isBroken) return html`<p role="alert">${BROKEN}</p>`;
-    if (this.#isLiveMissing) return html`<p role="alert">${notLoaded('The live ring')}</p>`;
+    if (this.#isLiveMissing)
+      return html`<p role="alert">${notLoaded('The ring of real nodes')}</p>`;
     const page = this.#isBegun ? this.#layout : this.#live;
     if (!page) return nothing;
     return page.template({

@@ -10,9 +10,9 @@ import { FAULTS } from '../state/faults';
 import { isShop } from '../state/shop/scenario';
 import type { Stories } from '../state/shop/stories';
 import { compareDesigns } from '../state/shop-runs';
-import { placeLink } from '../ui/header';
 import { KeyForm } from '../ui/key-form/key-form';
 import { withDiscs } from '../ui/node-tag';
+import { ringLink } from '../ui/places';
 import { gossipOffer } from '../ui/shop/offers';
 import type { ShopLinks, ShopPage } from '../ui/shop/shop-page';
 
@@ -67,8 +67,8 @@ export function simulatedShop(
   const page: ShopPage = {
     ...simulatedLinks(app),
     // A class and an embedded shop must stay in the simulator.
-    otherShop: () =>
-      ui.isWhole && !ui.room ? placeLink(host, 'live=shop', 'Shop on real nodes', 'btn') : null,
+    realShop: () =>
+      ui.isWhole && !ui.room ? ringLink(host, 'shop', 'real', 'Shop on real nodes', 'btn') : null,
     isWatching: () => Boolean(ui.room?.title),
     isOnlyRush: () => ui.excerpt !== null,
     changed: () => ui.changed(),

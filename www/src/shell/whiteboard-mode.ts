@@ -8,6 +8,7 @@ import type { SimulatedWhiteboard } from './whiteboard';
 
 export class WhiteboardMode implements Mode {
   readonly isActive = true;
+  readonly place = 'whiteboard';
   /** Absent until its code has loaded. */
   loaded: SimulatedWhiteboard | undefined;
   #isRequested = false;
@@ -16,8 +17,7 @@ export class WhiteboardMode implements Mode {
 
   /** Whether free play is open or about to open. It has no other layout. */
   get isFreePlay(): boolean {
-    const { subject, draft } = this.parts.app.ui.place;
-    return subject.kind === 'whiteboard' && draft === null;
+    return this.parts.app.ui.place.subject.kind === 'whiteboard';
   }
 
   get isNarrated(): boolean {
@@ -28,7 +28,7 @@ export class WhiteboardMode implements Mode {
 
   shortcut: Mode['shortcut'] = (press) => this.loaded?.shortcut(press) ?? null;
 
-  /** The card of a screen that has only one. */
+  /** The one card of a lesson. */
   requestForm(): unknown {
     this.#request();
     return this.loaded?.requestForm() ?? nothing;

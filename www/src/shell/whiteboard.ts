@@ -9,7 +9,7 @@ import type { OpView } from '../engine/types';
 import { checksBox } from '../features/checks/checks';
 import { RING_TOOLS } from '../features/ring/tools';
 import { Board } from '../features/whiteboard/board';
-import { controlsWith } from '../features/whiteboard/controls';
+import { controlsWith, ringControls } from '../features/whiteboard/controls';
 import { BoardFigure } from '../features/whiteboard/figure';
 import { insidePanel } from '../features/whiteboard/inside';
 import { BoardScreen, styles } from '../features/whiteboard/screen';
@@ -19,16 +19,15 @@ import { CART } from '../state/content/scenarios';
 import type { Clicker, KeyPress } from '../state/keys';
 import { isWhiteboard } from '../state/layout';
 import { pressNext } from '../state/ways';
-import { originOf } from '../state/whiteboard-runs';
+import { originOf } from '../state/whiteboard-origin';
 import { adopt } from '../ui/adopt';
-import { engineSwitch, styles as switchStyles } from '../ui/engine-switch';
-import { guideColumn, type Screen, standardTabs, type Widgets } from '../ui/mode';
+import type { Screen, Widgets } from '../ui/mode';
 import { withDiscs } from '../ui/node-tag';
 import { hasNumbers } from '../ui/ring/numbers';
 import { givenTurns } from '../ui/ring/turns';
 import { SMALL_RING } from '../ui/tint';
-import { headerWith } from './header';
 import type { Parts } from './parts';
+import { settingsButton, switchOf } from './ring-header';
 import ownStyles from './whiteboard.css?inline';
 
 export class SimulatedWhiteboard {
@@ -50,37 +49,33 @@ export class SimulatedWhiteboard {
     const { app, host } = parts;
     this.#board = new Board(simulatedPort(app), { isOpening: () => parts.router.isBusy });
     this.#screen = new BoardScreen(this.#board);
-    adopt(host.shadowRoot, styles + switchStyles + ownStyles);
+    adopt(host.shadowRoot, styles + ownStyles);
     app.ui.on('change', this.#changed);
     app.ui.on('inspect', this.#unfoldForRing);
     app.playback.drawers.add((real) => this.figure?.draw(real));
     this.#changed();
   }
 
-  /** Whether a lesson, a tour, the editor, a class or a comparison has the clients' column. */
-  get #hasColumn(): boolean {
+  /** Whether a guide or a class leads the visitor. It has one card, and marks what it speaks of. */
+  get #isGuided(): boolean {
     const { guide, ui } = this.parts.app;
-    const isTaken = Boolean(ui.room?.title) || ui.place.draft !== null || ui.view === 'compare';
-    return guide.isOpen || isTaken;
+    return guide.isOpen || Boolean(ui.room?.title);
   }
 
-  /** A run with many tokens, nodes or keys keeps the drawing that has room for them. */
-  get #hasOwnRing(): boolean {
+  /** Any other ring needs the drawing and the toolbar for many tokens, nodes or keys. */
+  get #isPlain(): boolean {
     const { app } = this.parts;
     const ring = app.run.snap?.ring;
-    if (!this.isShown() || !['', 'ring'].includes(app.ui.view) || this.#hasColumn) return false;
+    if (this.#isGuided) return false;
     if (!ring) return isWhiteboard(app);
     const isLarge = ring.nodes.length > SMALL_RING || app.run.actions.some(startsClients);
     // On a ring with numbers, a newcomer needs a position, which only the toolbar's form takes.
     const isPlain = givenTurns(ring) !== null && !hasNumbers(ring, app.run.labels);
-    return !isLarge && (isWhiteboard(app) || isPlain);
+    return !isLarge && (isWhiteboard(app) || originOf(app) !== undefined || isPlain);
   }
 
-  /** The other drawing picks the sides of a partition with the toolbar's form. */
-  get #hasToolbar(): boolean {
-    const { app } = this.parts;
-    const hasRing = ['', 'ring', 'messages'].includes(app.ui.view);
-    return !this.#hasOwnRing && (hasRing || !isWhiteboard(app));
+  get #hasOwnRing(): boolean {
+    return this.isShown() && ['', 'ring'].includes(this.parts.app.ui.view) && this.#isPlain;
   }
 
   #changed = (): void => {
@@ -118,82 +113,70 @@ export class SimulatedWhiteboard {
     return this.figure.template();
   };
 
-  /** The one card of a guide, a class or the editor. A task starts with its own key. */
-  requestForm(): TemplateResult {
+  /** The one card of a guide or a class. A task starts with its own key. */
+  requestForm(look = 'board-lone-card'): TemplateResult {
     const { step, isLesson } = this.parts.app.guide;
     const card = this.#board.card('');
     if (step !== this.#step && !this.parts.router.isBusy) {
       if (isLesson && step?.do) card.edit({ key: step.look?.key ?? CART });
       this.#step = step;
     }
-    return html`<div class="board-lone-card">${card.template()}</div>`;
+    return html`<div class=${look}>${card.template()}</div>`;
   }
 
   /** Proposes a merge in the card of the client that has read the siblings. */
   merge(get: OpView): void {
     const client = get.client === 'Bob' ? 'Bob' : 'Ann';
-    this.#board.card(this.#hasColumn ? '' : client).proposeMerge(get);
+    this.#board.card(this.#isGuided ? '' : client).proposeMerge(get);
   }
 
   screen(widgets: Widgets): Screen {
-    if (this.#hasColumn) return this.#guidedScreen(widgets);
     const { app } = this.parts;
-    const common = {
+    const isFree = isWhiteboard(app);
+    const isGuided = this.#isGuided;
+    const guide = () => widgets.scenarioGuide({ withChecks: false });
+    const screen = this.#screen.screen({
+      header: widgets.header,
       view: this.#hasOwnRing ? this.#ring : undefined,
-      controls: this.#hasToolbar ? () => this.#ringTools(widgets) : undefined,
+      about: isFree || originOf(app) ? undefined : guide,
+      panel: isGuided || widgets.isEditing ? () => widgets.guide(guide) : undefined,
+      foldsCards: widgets.isEditing,
+      card: isGuided ? () => widgets.taskControls() ?? this.requestForm('board-card') : undefined,
+      caption: isFree ? undefined : () => this.#caption(widgets),
+      controls: () => this.#controls(widgets),
       details: () => this.#details(widgets),
-    };
-    if (isWhiteboard(app)) {
-      return this.#screen.screen({
-        ...common,
-        header: () => this.#header(),
-        tools: () => this.#tools(),
-        timeline: this.#hasTimeline ? widgets.timeline : undefined,
-      });
-    }
-    return this.#screen.screen({
-      ...common,
-      header: () => widgets.header({ offersLearn: true }),
-      about: () => widgets.scenarioGuide({ withChecks: false }),
-      caption: () => this.#caption(widgets),
-      tools: widgets.settings,
-      timeline: () => this.#timeline(widgets),
+      tools: () => this.#phoneTools(widgets),
+      timeline: isFree && !this.#hasTimeline ? undefined : () => this.#timeline(widgets),
     });
-  }
-
-  #guidedScreen(widgets: Widgets): Screen {
-    const guide = () => widgets.guide(() => widgets.scenarioGuide({ withChecks: false }));
-    const actions = () =>
-      widgets.taskControls() ?? [this.requestForm(), widgets.tools([...RING_TOOLS, 'legend'])];
-    const common: Screen = {
-      look: 'whiteboard is-scripted',
-      header: () => widgets.header({ offersLearn: true }),
-      caption: widgets.sentence,
-      details: () => this.#screen.details(() => this.#details(widgets)),
-      timeline: () => this.#timeline(widgets),
-    };
-    return this.parts.app.ui.isPhone
-      ? { ...common, tabs: standardTabs(widgets, guide, actions, 'Stores') }
-      : { ...common, guide: () => guideColumn(guide()), controls: actions };
+    // A presenter's caption stands below the ring.
+    return app.ui.room?.caption ? { ...screen, caption: () => nothing, footer: undefined } : screen;
   }
 
   /** It unfolds for a run that has branches, because they are the way back. */
   #timeline(widgets: Widgets): unknown {
-    return widgets.timeline({ isBrief: this.parts.app.past.branches.futures.length === 0 });
+    const { app } = this.parts;
+    const isBrief = !isWhiteboard(app) && app.past.branches.futures.length === 0;
+    return widgets.timeline({ isBrief });
   }
 
   /** The script's events keep their captions, and an action of the visitor's gets the whiteboard's. */
   #caption(widgets: Widgets): unknown {
-    const { run, actions, playback } = this.parts.app;
-    const text = actions.issuer === 'visitor' && !playback.beats.text && this.#board.sentence;
+    const { app, door } = this.parts;
+    const { run, actions, playback } = app;
+    const isVisitors = actions.issuer === 'visitor' && !this.#isGuided && !door.writing?.sentence;
+    const text = isVisitors && !playback.beats.text && this.#board.sentence;
     return text
       ? html`<p class="say" data-testid="sentence"><span>${withDiscs(run, text)}</span></p>`
       : widgets.sentence();
   }
 
   /** With many tokens, a join and a partition have more choices than the whiteboard's buttons. */
-  #ringTools(widgets: Widgets): TemplateResult {
-    return controlsWith(this.#board, widgets.tools([...RING_TOOLS, 'legend']));
+  #controls(widgets: Widgets): unknown {
+    const board = this.#board;
+    if (widgets.taskControls()) return nothing;
+    if (!this.#isPlain) return controlsWith(board, widgets.tools([...RING_TOOLS, 'legend']));
+    const hasGlyphs = this.parts.app.ui.view === 'messages';
+    return html`${ringControls(board)} ${hasGlyphs ? widgets.tools(['legend']) : nothing}`;
   }
 
   /** The table and the open node would answer a lesson's question. */
@@ -212,47 +195,37 @@ export class SimulatedWhiteboard {
     const details = () => html`<div class="board-inspector">
       ${guide.isLesson ? nothing : widgets.health({ isCompact: true })} ${widgets.inspector()}
       ${guide.isLesson ? nothing : checksBox(app)}
-      ${this.#hasToolbar || this.#hasColumn ? nothing : widgets.tools(['load'])}</div>`;
+      ${this.#isPlain ? widgets.tools(['load']) : nothing}</div>`;
     return html`${widgets.viewDetails()} ${isAsked || board.keys.length === 0 ? nothing : storesTable(board)}
       ${isAsked || this.#hasInspector ? nothing : insidePanel(board)}
       <div class="board-tools board-fold">
         <button class="quiet" aria-expanded=${this.#hasInspector} @click=${toggle}
           title="Details, Why?, the events, the checks and loads">Inspector<i class="caret"></i></button>
-        ${isWhiteboard(app) && !this.#hasColumn && !ui.isPhone ? this.#runTools() : nothing}</div>
+        ${ui.isPhone ? nothing : this.#runTools()}</div>
       ${this.#hasInspector ? details() : nothing}`;
   }
 
-  #header(): TemplateResult {
-    const { app } = this.parts;
-    const { ui } = app;
-    const origin = originOf(app);
-    const back = origin
-      ? html`<button class="btn" title="Key: O" @click=${ui.link(origin.to)}>${origin.label}</button>`
-      : nothing;
-    const bar = html`<div class="bar">${ui.isPhone ? nothing : this.#tools()} ${back}</div>`;
-    return headerWith(this.parts, ui.isPhone && !origin ? nothing : bar, 'top');
-  }
-
-  #tools(): TemplateResult {
-    const { app, views, settings, host } = this.parts;
-    const hasRealNodes = app.ui.isWhole && !app.ui.room && !originOf(app);
-    return html`<div class="board-tools">${hasRealNodes ? engineSwitch(host, 'whiteboard') : nothing} ${views.menu()}
-      <button class="nrw" aria-haspopup="dialog" aria-expanded=${settings.isOpen}
-        @click=${settings.toggle}>Settings<i class="caret"></i></button>
-      ${app.ui.isPhone ? this.#runTools() : nothing}</div>`;
+  /** What a phone's header has no room for. */
+  #phoneTools(widgets: Widgets): TemplateResult {
+    const { parts } = this;
+    const menus = isWhiteboard(parts.app) ? [parts.views.menu(), settingsButton(parts)] : nothing;
+    return html`<div class="board-tools">${switchOf(parts)} ${menus} ${this.#runTools()}</div>
+      ${isWhiteboard(parts.app) ? nothing : widgets.settings()}`;
   }
 
   /** The header has no room for them, so a wide screen has them beside the inspector's button. */
-  #runTools(): TemplateResult {
-    const { app } = this.parts;
+  #runTools(): TemplateResult | typeof nothing {
+    const { app, door } = this.parts;
     const toggleTimeline = (): void => {
       this.#hasTimeline = !this.#hasTimeline;
       app.ui.changed();
     };
-    return html`<button class="quiet" aria-expanded=${this.#hasTimeline} @click=${toggleTimeline}
-        >Timeline<i class="caret"></i></button>
-      <button class="quiet" title="Edit the JSON of this run" @click=${app.ui.link({ draft: '' })}
-        >Editor</button>`;
+    const timeline = html`<button class="quiet" aria-expanded=${this.#hasTimeline} @click=${toggleTimeline}
+      >Timeline<i class="caret"></i></button>`;
+    const editor = html`<button class="quiet" title="Edit the JSON of this run"
+      @click=${app.ui.link({ draft: '' })}>Editor</button>`;
+    if (this.#isGuided) return nothing;
+    return html`${isWhiteboard(app) ? timeline : nothing} ${door.writing ? nothing : editor}`;
   }
 
   /** In free play, a clicker's Back returns to the lesson. */
@@ -263,9 +236,9 @@ export class SimulatedWhiteboard {
   }
 
   shortcut(press: KeyPress): (() => void) | null {
-    if (!isWhiteboard(this.parts.app)) return null;
     const isBack = !press.typing && press.key.toLowerCase() === 'o';
-    return (isBack && this.#back) || this.#screen.shortcut(press);
+    if (isBack && this.#back) return this.#back;
+    return isWhiteboard(this.parts.app) ? this.#screen.shortcut(press) : null;
   }
 
   get #back(): (() => void) | undefined {

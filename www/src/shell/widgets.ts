@@ -6,8 +6,9 @@ import { taskControls } from '../features/lessons/panel';
 import { type Settings, settingsRows } from '../ui/keyhelp';
 import type { Widgets } from '../ui/mode';
 import { guide, lineNow, strip } from './guide';
-import { exploreHeader, headerWith, settingsButton } from './header';
+import { headerWith } from './header';
 import type { Parts } from './parts';
+import { ringHeader, settingsButton } from './ring-header';
 import { sentence } from './sentence';
 
 /** The drawer of a folded guide. */
@@ -20,7 +21,7 @@ export function widgetsOf(parts: Parts, preferences: Settings, drawer: Drawer): 
   const { app, door, explorer, inspector, menu, time, tools, views } = parts;
   return {
     isEditing: door.writing !== null,
-    header: ({ offersLearn }) => exploreHeader(parts, offersLearn),
+    header: () => ringHeader(parts),
     plainHeader: () => (app.ui.excerpt ? null : headerWith(parts)),
     guide(own) {
       const usual = () => app.ui.room?.guide?.() ?? html`${own()}`;

@@ -65,21 +65,28 @@ export function actionFor(
   return null;
 }
 
-/** What a key does here, or nothing. */
-export function deedOfPress(press: KeyPress, deeds: Deeds, letters: boolean): (() => void) | null {
+/** Returns what a key does. A page gives only the commands that its engine has. */
+export function deedOfPress(
+  press: KeyPress,
+  deeds: Partial<Deeds>,
+  letters: boolean,
+): (() => void) | null {
+  const { step, marker, speed } = deeds;
   if (press.typing) return null;
-  if (press.key === 'Escape') return deeds.escape;
-  if (press.key === ' ') return press.onButton ? null : deeds.toggle;
+  if (press.key === 'Escape') return deeds.escape ?? null;
+  if (press.key === ' ') return (!press.onButton && deeds.toggle) || null;
   if (!letters) return null;
-  if (press.key === ',' || press.key === '.') return () => deeds.step(press.key === ',' ? -1 : 1);
+  if (step && (press.key === ',' || press.key === '.'))
+    return () => step(press.key === ',' ? -1 : 1);
   // With Shift, the comma and the full stop type other signs on many layouts.
   const way = ({ Comma: -1, Period: 1 } as const)[press.code];
-  if (way && press.shift && !/[a-z?]/i.test(press.key)) return () => deeds.marker(way);
-  if (press.key === '<' || press.key === '>') return () => deeds.marker(press.key === '<' ? -1 : 1);
-  if (press.key === '[') return () => deeds.speed(1 / 2);
-  if (press.key === ']') return () => deeds.speed(2);
-  if (press.key === '?') return deeds.help;
-  if (press.key.toLowerCase() === 'k' && press.onStage) return deeds.kill;
-  if (press.key.toLowerCase() === 'w' && press.onStage) return deeds.why;
+  if (marker && way && press.shift && !/[a-z?]/i.test(press.key)) return () => marker(way);
+  if (marker && (press.key === '<' || press.key === '>'))
+    return () => marker(press.key === '<' ? -1 : 1);
+  if (speed && press.key === '[') return () => speed(1 / 2);
+  if (speed && press.key === ']') return () => speed(2);
+  if (press.key === '?') return deeds.help ?? null;
+  if (press.key.toLowerCase() === 'k' && press.onStage) return deeds.kill ?? null;
+  if (press.key.toLowerCase() === 'w' && press.onStage) return deeds.why ?? null;
   return null;
 }

@@ -110,7 +110,7 @@ export class UiState extends Emitter<UiEvent> {
   #place: Place = { subject: OWN, layout: 'explore', view: '', draft: null, page: null };
   /** Leaves the current place and enters another. The shell's router provides it. */
   go: (to: Destination) => Promise<void> = () => Promise.reject(new Error('There is no router.'));
-  /** The layout that the reader or the embedding page chose. Guides open in it. */
+  /** The layout that the address or the embedding page names. Guides open in it. */
   chosenLayout: LayoutName = 'explore';
   /** Whether Learn shows the request form outside a lesson. */
   areControlsOpen = false;

@@ -2,6 +2,7 @@
 
 import type { App } from './app';
 import { WHITEBOARD } from './content/subject';
+import { isLearn } from './layout';
 import { isInShortLecture } from './lecture-place';
 import { toLesson } from './place';
 
@@ -11,11 +12,17 @@ type Deps = Pick<App, 'ui' | 'playback' | 'guide'>;
 export const isPresenting = ({ run, guide }: Pick<App, 'run' | 'guide'>): boolean =>
   guide.isPresented || run.subject.kind === 'demonstration';
 
-/** Opens the whiteboard: in a lesson with a copy of its run, and otherwise as it was left. */
+/** Whether the stage has a run of the course, which the whiteboard would copy. */
+export function opensCopy(app: App): boolean {
+  const { page, subject } = app.ui.place;
+  const hasRun = !['first-minute', 'figure', 'puzzles'].includes(subject.kind);
+  return !page && (app.guide.isLesson || (isLearn(app) && hasRun && subject.kind !== 'whiteboard'));
+}
+
+/** Opens the whiteboard with a copy of that run, and otherwise as it was left. */
 export function openWhiteboard(app: App): void {
-  const { ui, guide } = app;
-  const copy = async () => (await import('./whiteboard-runs')).copyLesson(app);
-  ui.guard(guide.isLesson && !ui.place.page ? copy() : ui.go({ subject: WHITEBOARD }));
+  const copy = async () => (await import('./whiteboard-runs')).copyRun(app);
+  app.ui.guard(opensCopy(app) ? copy() : app.ui.go({ subject: WHITEBOARD }));
 }
 
 /** The Next button: stops autoplay, or advances the story, the lesson or else the run. */

@@ -6,22 +6,15 @@ import { ROUNDING_MS } from '../engine/actions';
 import type { App } from './app';
 import type { ScenarioJson } from './content/scenarios';
 import { type Subject, WHITEBOARD } from './content/subject';
-import type { Destination } from './place';
+import { type Origin, originOf } from './whiteboard-origin';
 
 type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'playback'>;
 type Script = NonNullable<ScenarioJson['script']>;
 
+/** It is a place of its own, so that it does not replace the visitor's own scenario. */
+const WHOLE_RUN: Subject = { kind: 'own', id: 'whole-run' };
+
 export const NEW_WHITEBOARD: ScenarioJson = whiteboard;
-
-/** The lesson of which a whiteboard is a copy. */
-export interface Origin {
-  label: string;
-  to: Destination;
-}
-
-/** It is stored with the place, so that it survives a reload. */
-export const originOf = ({ ui }: Pick<App, 'ui'>): Origin | undefined =>
-  ui.asked.origin as Origin | undefined;
 
 /** Returns the actions of the open run up to the present. */
 export function actionsSoFar({ kept, frame }: App['run']): Script {
@@ -66,13 +59,32 @@ function continueOn(app: Deps, ring: ScenarioJson, origin?: Origin): Promise<voi
 /** Replays the first minute's actions on a new whiteboard. */
 export const continueFirstMinute = (app: Deps): Promise<void> => continueOn(app, NEW_WHITEBOARD);
 
-/** Opens a copy of a lesson's run, without its guide and its later script. */
-export async function copyLesson(app: Deps & Pick<App, 'guide' | 'past'>): Promise<void> {
+/** Opens a copy of the run, without its guide and its later script. */
+export async function copyRun(app: Deps & Pick<App, 'guide' | 'past'>): Promise<void> {
   const { run, ui, guide, past } = app;
-  const { guide: steps, detours, search, note, ...ring } = JSON.parse(run.kept) as ScenarioJson;
+  const { subject, layout, view } = ui.place;
+  const { guide: steps, detours, search, ...scenario } = JSON.parse(run.kept) as ScenarioJson;
+  const { note, ...ring } = scenario;
+  const noun = guide.isLesson ? 'lesson' : run.source.search ? 'puzzle' : 'example';
   const origin = {
-    label: guide.lesson ? `Back to lesson ${guide.lesson}` : 'Back to the lesson',
-    to: { subject: ui.place.subject, run: past.id, isPresented: guide.isPresented },
+    label: guide.lesson ? `Back to lesson ${guide.lesson}` : `Back to the ${noun}`,
+    to: { subject, layout, view, run: past.id, isPresented: guide.isPresented },
+    whole: { scenario, at_ms: run.frame.now },
   };
   await continueOn(app, { ...ring, title: NEW_WHITEBOARD.title, until_ms: UNTIL_MS_MAX }, origin);
+}
+
+/** Opens the run of which the whiteboard is a copy, with its later script and a timeline. */
+export async function showWholeRun(app: Deps): Promise<void> {
+  const { ui, actions, playback } = app;
+  const { whole, ...origin } = originOf(app) ?? {};
+  if (!whole) return;
+  const { key } = ui.selection;
+  const load = async (): Promise<void> => {
+    await actions.load(whole.scenario, WHOLE_RUN);
+    await playback.seek(whole.at_ms);
+    ui.asked = { origin };
+    if (key) ui.select({ tab: 'key', key });
+  };
+  await ui.go({ subject: WHOLE_RUN, layout: 'explore', view: '', load });
 }

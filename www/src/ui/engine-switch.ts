@@ -1,16 +1,16 @@
-/** The whiteboard's switch between the simulator and real nodes. Each has its own ring and data. */
+/** A place's switch between the simulator and real nodes. Each has its own ring and data. */
 
 import { html, type TemplateResult } from 'lit';
-import { placeLink } from './header';
+import type { Engine, RingPlace } from '../state/engines';
+import { ringLink } from './places';
 
-export { default as styles } from './engine-switch.css?inline';
+const ENGINES = { simulated: 'Simulated', real: 'Real nodes' };
 
-const ENGINES = { whiteboard: 'Simulated', live: 'Real nodes' };
-
-/** An engine is named by the query of its address. */
-export function engineSwitch(host: HTMLElement, shown: keyof typeof ENGINES): TemplateResult {
-  const choices = Object.entries(ENGINES).map(([query, label]) =>
-    query === shown ? html`<b aria-current="true">${label}</b>` : placeLink(host, query, label, ''),
+export function engineSwitch(host: HTMLElement, place: RingPlace, shown: Engine): TemplateResult {
+  const choices = (Object.keys(ENGINES) as Engine[]).map((engine) =>
+    engine === shown
+      ? html`<b aria-current="true">${ENGINES[engine]}</b>`
+      : ringLink(host, place, engine, ENGINES[engine]),
   );
   return html`<span class="engine-switch" role="group" aria-label="Engine">${choices}</span>`;
 }

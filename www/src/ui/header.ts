@@ -1,4 +1,4 @@
-/** The header that the course, Explore and the live ring share. */
+/** The header of every place, on both engines. */
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { handOver } from '../state/tab-memory';
@@ -9,7 +9,7 @@ export interface Header {
   title?: string;
   /** What stands between the title and the links. */
   middle: unknown;
-  /** The links to the four places, and to whatever else the place offers. */
+  /** The links to the three places, and to whatever else the place offers. */
   links: unknown;
   toggleKeys(): void;
   /** Further classes. */

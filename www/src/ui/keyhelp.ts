@@ -3,21 +3,21 @@
 import { html, type TemplateResult } from 'lit';
 import { THEME_NAMES, type ThemeChoice, type ThemeSetting } from './theme-setting';
 
-export type KeyRow = readonly [keys: string, action: string];
+type KeyRow = readonly [keys: string, action: string, needs?: 'rewind'];
 
 const KEYS: readonly KeyRow[] = [
-  ['Page Down', 'next'],
+  ['Page Down', 'next, or the main button'],
   ['Page Up', 'previous step of a lesson or a story'],
   ['Space', 'play, pause; after a lesson’s step, next'],
-  [', .', 'step back, forward'],
-  ['Shift , .', 'previous, next marker'],
-  ['[ ]', 'slower, faster'],
+  [', .', 'step back, forward', 'rewind'],
+  ['Shift , .', 'previous, next marker', 'rewind'],
+  ['[ ]', 'slower, faster', 'rewind'],
   ['K', 'kill or restart the node'],
-  ['W', 'explain why'],
-  ['O', 'from a lesson to the whiteboard, and back'],
-  ['X H N D', 'drop, hold, deliver now, duplicate a message'],
+  ['W', 'explain why', 'rewind'],
+  ['O', 'from a lesson to the whiteboard, and back', 'rewind'],
+  ['X H N D', 'drop, hold, deliver now, duplicate a message', 'rewind'],
   ['← →', 'move around the ring'],
-  ['Enter', 'inspect'],
+  ['Enter', 'show the node’s actions'],
   ['?', 'show shortcuts'],
 ];
 
@@ -27,7 +27,7 @@ export interface Settings {
   setLetters(on: boolean): void;
 }
 
-export const keyRows = (rows = KEYS): TemplateResult => html`<div class="keyhelp">
+const keyRows = (rows: readonly KeyRow[]): TemplateResult => html`<div class="keyhelp">
   ${rows.map(([key, what]) => html`<div><kbd>${key}</kbd><span>${what}</span></div>`)}
 </div>`;
 
@@ -53,10 +53,10 @@ export function settingsRows(settings: Settings, more?: TemplateResult): Templat
 export const keyPanel = (
   settings: Settings,
   close: () => void,
-  rows = KEYS,
+  { canRewind = true } = {},
 ): TemplateResult => html`<section
     class="allkeys" role="dialog" aria-labelledby="keys-title" tabindex="-1">
-  <h2 id="keys-title">Keyboard shortcuts</h2>${keyRows(rows)}
+  <h2 id="keys-title">Keyboard shortcuts</h2>${keyRows(KEYS.filter(([, , needs]) => canRewind || !needs))}
   <p class="note">Letter shortcuts work while the ring has focus.</p>
   ${settingsRows(settings, themeRow(settings.theme))}
   <div class="acts2"><button class="btn" @click=${close}>Close</button></div>

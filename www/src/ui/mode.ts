@@ -1,6 +1,7 @@
 /** A mode decides what surrounds the stage, and what the keys do. `shell/modes.ts` lists them. */
 
 import { html, type TemplateResult } from 'lit';
+import type { RingPlace } from '../state/engines';
 import type { KeyHandler } from '../state/keys';
 
 /** Renders a part of the page. It is called only if the part is shown. */
@@ -16,7 +17,7 @@ export interface Tab {
 
 /**
  * What surrounds the stage, in document order. A region that is omitted stays empty, as in
- * `{ look: 'calm', header: () => widgets.header({ offersLearn: false }), caption: widgets.sentence }`.
+ * `{ look: 'calm', header: widgets.header, caption: widgets.sentence }`.
  * If a part should look different on one screen, give its widget an option instead of asking `isShop`.
  */
 export interface Screen {
@@ -41,6 +42,8 @@ export interface Screen {
 
 export interface Mode extends KeyHandler {
   readonly isActive: boolean;
+  /** The default is the course. */
+  readonly place?: RingPlace;
   /** Whether it tells screen readers what happens, so that they need not hear every event. */
   readonly isNarrated?: boolean;
   /** The id of the tab that a newly opened run shows. */
@@ -59,7 +62,7 @@ export type Tool = 'add' | 'cut' | 'load' | 'heal' | 'legend';
 /** The parts of the shell and of other features that a mode can place. */
 export interface Widgets {
   readonly isEditing: boolean;
-  header(options: { offersLearn: boolean }): unknown;
+  header(): unknown;
   /** Only the links to other places, and Share. */
   plainHeader(): unknown;
   /** Shows `own`, unless the editor or a class replaces it. */
@@ -88,8 +91,8 @@ export interface Widgets {
 }
 
 /** All modes share this element, so the editor keeps the focus when its text changes the mode. */
-export const guideColumn = (guide: unknown, above?: unknown): TemplateResult =>
-  html`<aside class="guide" aria-label="Guide" tabindex="0">${above} ${guide}</aside>`;
+export const guideColumn = (guide: unknown, above?: unknown, below?: unknown): TemplateResult =>
+  html`<aside class="guide" aria-label="Guide" tabindex="0">${above} ${guide} ${below}</aside>`;
 
 export const detailsColumn = (...content: unknown[]): TemplateResult =>
   html`<aside class="insp" aria-label="Inspector">${content}</aside>`;
@@ -99,7 +102,7 @@ export const standardTabs = (
   widgets: Pick<Widgets, 'settings'>,
   guide: Region,
   actions: Region,
-  details = 'Inspect',
+  details = 'Details',
 ): Tab[] => [
   {
     id: 'guide',

@@ -74,7 +74,7 @@ export function otherProfile(own: Config): Design {
   const [id, name, detail] =
     own.profile === 'production'
       ? ['paper', 'Paper', 'the paper’s rules']
-      : ['production', 'Production', 'the rules of live rings'];
+      : ['production', 'Production', 'the rules of real nodes'];
   return { id, name, detail, config: { profile: id }, isThisRun: false };
 }
 

@@ -18,7 +18,7 @@ export interface Contents {
   topics: readonly Group[];
 }
 
-/** The three ways in: read, learn and teach. */
+/** The three ways in: read, study and teach. */
 function paths(ui: UiState, { course, teaching }: Contents): TemplateResult {
   const { summary, path, next, missed } = course;
   const article = html`<section class="group"><h3>Read</h3>
@@ -27,7 +27,7 @@ function paths(ui: UiState, { course, teaching }: Contents): TemplateResult {
   const revise = html`<button class="btn" @click=${ui.link({ page: { kind: 'revise' } })}
     >${missed ? `Revise ${count(missed, 'question')}` : 'What to revise'}</button>`;
   return html`<div class="ways-in">${hasManual(ui) ? article : nothing}
-    <section class="group"><h3>Learn</h3><p><span>${summary}</span>. ${path}</p>
+    <section class="group"><h3>Study</h3><p><span>${summary}</span>. ${path}</p>
       ${next ? html`<button class="go" @click=${next.open}>${next.name}</button>` : nothing}
       <div class="exercises"><button class="btn" @click=${ui.link({ page: { kind: 'practice', name: '' } })}
         >Practice</button> ${missed || !next ? revise : nothing}</div></section>

@@ -12,7 +12,7 @@ import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import { isOnSixNodes } from '../../state/content/subject';
 import { siteOf } from '../../state/embed';
-import { isFirstMinute } from '../../state/layout';
+import { isFirstMinute, isWhiteboard } from '../../state/layout';
 import { count } from '../../state/text';
 import { adopt } from '../../ui/adopt';
 import { save } from '../../ui/save';
@@ -160,9 +160,16 @@ export class Writing {
     this.#isCopy = true;
   }
 
-  /** Another run has taken the place of the one that is written here. */
+  /** The text follows the whiteboard's Undo, and another size. Any other run closes the editor. */
   #opened = (): void => {
-    if (!this.#isOpening) this.#close();
+    if (this.#isOpening) return;
+    if (!isWhiteboard(this.#app) || this.#mistake) {
+      this.#close();
+      return;
+    }
+    this.#newEntries();
+    const insert = `${laidOut(JSON.parse(this.#app.run.kept) as ScenarioJson)}\n`;
+    this.#view.dispatch({ changes: { from: 0, to: this.#view.state.doc.length, insert } });
   };
 
   /** Returns the entries that the run's script has gained since the last call. */

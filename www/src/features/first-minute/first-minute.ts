@@ -13,10 +13,10 @@ import { isFirstMinute, isLearn } from '../../state/layout';
 import { TO_SHOP, toLesson } from '../../state/place';
 import { notLoaded } from '../../state/text';
 import { isMoving } from '../../state/ways';
-import { placeLink } from '../../ui/header';
 import { mainButton } from '../../ui/main-button';
 import { ARTICLE, ARTICLE_TITLE, hasManual } from '../../ui/manual';
 import { withDiscs } from '../../ui/node-tag';
+import { ringLink } from '../../ui/places';
 import { LookAhead } from './look-ahead';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'guide' | 'past'>;
@@ -202,8 +202,8 @@ export class FirstMinute {
   #places(): TemplateResult {
     const { ui } = this.app;
     const hasRealNodes = ui.isWhole && !ui.room;
-    return html`${hasRealNodes ? placeLink(this.host, 'live', 'Try it on real nodes', 'link') : nothing}
-      <button class="link" @click=${ui.link(TO_SHOP)}>Explore a shop</button>
+    return html`${hasRealNodes ? ringLink(this.host, 'whiteboard', 'real', 'Try it on real nodes', 'link') : nothing}
+      <button class="link" @click=${ui.link(TO_SHOP)}>Visit a busy shop</button>
       ${hasManual(ui) ? html`<a class="link to-article" href=${ARTICLE}>${ARTICLE_TITLE}</a>` : nothing}`;
   }
 

@@ -74,7 +74,7 @@ export class Inspector {
   template(): TemplateResult {
     const { tab } = this.#app.ui.selection;
     if (tab !== 'node') this.#leaver.close();
-    return html`<div class="itabs" role="tablist" aria-label="Inspect" @keydown=${this.#keys}>
+    return html`<div class="itabs" role="tablist" aria-label="Inspector" @keydown=${this.#keys}>
         ${TABS.map(
           ([id, text]) => html`<button role="tab" id="tab-${id}" aria-selected=${tab === id}
             aria-controls="inspected" tabindex=${tab === id ? 0 : -1}

@@ -128,13 +128,13 @@ function offers(app: Deps): TemplateResult | typeof nothing {
   const stressTest = html`<button class="btn" @click=${leave}
     >Stress test: watch real nodes lose writes</button>`;
   const shop = html`<button class="btn" @click=${ui.link({ subject: { kind: 'shop' }, view: '' })}
-    >Explore: ${number === LESSON_ON_ZONES ? 'cut off a data centre' : 'kill a node'} in a busy shop</button>`;
+    >Shop: ${number === LESSON_ON_ZONES ? 'cut off a data centre' : 'kill a node'}</button>`;
   const designs = html`<button class="btn" @click=${() => ui.guard(compareUnderPartition(app))}
     >Compare six designs in a partition</button>`;
   const rush = html`<button class="btn" @click=${() => ui.guard(openRush(app))}
-    >Explore: add nodes in a holiday rush</button>`;
+    >Shop: add nodes in a holiday rush</button>`;
   const gossip = html`<button class="btn" @click=${ui.link({ ...TO_SHOP, view: '', story: gossipBookmark() })}
-    >Explore: follow a heartbeat as gossip spreads it</button>`;
+    >Shop: follow a heartbeat as gossip spreads it</button>`;
   const allHealthy = html`<button class="btn"
     @click=${ui.link({ subject: { kind: 'scenario', id: 'every-healthy-node' } })}
     >Example: when a write goes to all healthy nodes</button>`;

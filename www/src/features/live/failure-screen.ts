@@ -53,7 +53,7 @@ export class FailureScreen {
     const another = (): void => void (link && goToRing(writeLink(link)));
     const join = html`<button class="btn" @click=${another}>Join as another node</button>`;
     const retry = (): void => (this.#isReplaced ? this.#openOwn() : this.#reopen());
-    return html`<div class="failure" role="alert"><h2>The live ring is not running</h2>
+    return html`<div class="failure" role="alert"><h2>The real nodes are not running</h2>
       <p>${failure}</p>
       <div class="acts2"><button class="go" @click=${retry}>Try again</button>
         ${link?.as && !classCodeOf(link) ? join : nothing} ${this.startOver('btn')}
@@ -93,7 +93,7 @@ export class FailureScreen {
   };
 
   #openOwn(): void {
-    location.assign(`?${this.#ring.own?.query}`);
+    location.assign(this.#ring.own === SHOP_RING ? '?live=shop' : '?live');
   }
 
   async #reopenIfFree(): Promise<void> {

@@ -4,24 +4,15 @@ import { nothing, type TemplateResult } from 'lit';
 import type { LiveRing } from '../../live/ring';
 import type { HoldControls } from '../../ports/real/clock';
 import type { Confirmations } from '../../ports/real/confirmations';
-import type { Clicker, KeyHandler, KeyPress } from '../../state/keys';
+import { type Clicker, deedOfPress, type KeyHandler, type KeyPress } from '../../state/keys';
 import type { BoardView } from '../../ui/board-view';
-import { type KeyRow, keyPanel, type Settings } from '../../ui/keyhelp';
+import { keyPanel, type Settings } from '../../ui/keyhelp';
 import type { GossipView } from '../../ui/shop/gossip-page';
 import type { ShopView } from '../../ui/shop/shop-page';
 import type { NodeAction } from '../../ui/view';
 import type { Guide } from './guide';
 import type { StoryScreen } from './story-screen';
 import type { StressLink } from './stress-link';
-
-const KEYS: readonly KeyRow[] = [
-  ['Page Down', 'press the main button'],
-  ['Space', 'pause or continue a request'],
-  ['← →', 'move around the ring'],
-  ['Enter', 'show the node’s actions'],
-  ['K', 'kill or restart the node'],
-  ['?', 'show shortcuts'],
-];
 
 export interface KeyParts {
   ring: LiveRing;
@@ -52,7 +43,9 @@ export class LiveKeys {
   }
 
   panel(settings: Settings): TemplateResult | typeof nothing {
-    return this.#isPanelShown ? keyPanel(settings, this.togglePanel, KEYS) : nothing;
+    return this.#isPanelShown
+      ? keyPanel(settings, this.togglePanel, { canRewind: false })
+      : nothing;
   }
 
   togglePanel = (): void => {
@@ -75,14 +68,10 @@ export class LiveKeys {
 
   #shortcut(press: KeyPress, focused: number, letters: boolean): (() => void) | null {
     const { ring, stress, board, isOnBoard, faults } = this.parts;
-    if (press.typing) return null;
+    const kill = ring.room ? undefined : faults(ring.members[focused]?.name ?? '')[0]?.act;
+    const deeds = { escape: this.#escape() ?? undefined, help: this.togglePanel, kill };
     const onBoard = (isOnBoard() && !stress.page && board.shortcut?.(press)) || null;
-    if (press.key === 'Escape') return this.#escape() ?? onBoard;
-    if (press.key === ' ') return onBoard;
-    if (!letters) return null;
-    if (press.key === '?') return this.togglePanel;
-    if (press.key.toLowerCase() !== 'k' || ring.room) return null;
-    return faults(ring.members[focused]?.name ?? '')[0]?.act ?? null;
+    return deedOfPress(press, deeds, letters) ?? onBoard;
   }
 
   #escape(): (() => void) | null {

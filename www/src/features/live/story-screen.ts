@@ -8,7 +8,7 @@ import type { Clicker } from '../../state/keys';
 import type { Topic } from '../../state/shop/gossip';
 import type { Screen } from '../../ui/mode';
 import type { GossipView } from '../../ui/shop/gossip-page';
-import { storyCaption } from '../../ui/story-caption';
+import { storyScreen } from '../../ui/story-screen';
 
 export class StoryScreen {
   #hasEntry = false;
@@ -61,22 +61,23 @@ export class StoryScreen {
   }
 
   screen({ at, steps }: FollowedWrite): Screen {
-    const position = { at, text: steps[at]?.text ?? '', length: steps.length };
-    return {
-      look: 'in-story',
-      footer: () => storyCaption(this.ring, { ...position, move: this.#move, close: this.close }),
-      details: () => this.#side(),
-    };
+    return storyScreen(this.ring, {
+      title: 'One recorded write',
+      home: 'shop',
+      side: () => this.#side(),
+      text: steps[at]?.text ?? '',
+      at,
+      length: steps.length,
+      move: this.#move,
+      close: this.close,
+    });
   }
 
   #side(): TemplateResult {
     const { ui, follower } = this.ring;
     const live = html`<button class="btn" @click=${this.goLive}>${ui.isPhone ? 'Live write' : 'Try a live write'}</button>`;
-    return html`<aside class="story-side" aria-label="One write"><h2>One recorded write</h2>
-      <button class="btn story-exit" @click=${this.close}>${ui.isPhone ? 'Back' : 'Back to the shop'}</button>
-      <button class="btn" @click=${this.open}>${follower.isSearching ? 'Recording…' : 'Another'}</button>
-      ${canHold(this.ring) ? live : nothing}
-    </aside>`;
+    return html`<button class="btn" @click=${this.open}>${follower.isSearching ? 'Recording…' : 'Another'}</button>
+      ${canHold(this.ring) ? live : nothing}`;
   }
 
   async #open(via?: readonly number[]): Promise<void> {

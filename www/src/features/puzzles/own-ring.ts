@@ -92,7 +92,7 @@ export function asPuzzle(question: Question): Question {
   const puzzle = {
     goal: `Can ${faultCount(faults, at_most)} ${GOALS[claim as Claim]}?`,
     hint: 'Ask which nodes must reply to each request, and what they know at that time.',
-    explanation: 'Switch to Explore to inspect this run event by event.',
+    explanation: 'Open the whiteboard, and show the whole run, to follow it event by event.',
   };
   return asQuestion({ ...question, title: 'Your ring', search: { ...question.search, puzzle } });
 }

@@ -123,7 +123,7 @@ export const GROUPS: Record<string, Field[]> = {
   ],
   Rules: [
     field('profile', 'profile', {
-      labels: { paper: 'paper: as published', production: 'production: as in live rings' },
+      labels: { paper: 'paper: as published', production: 'production: as on real nodes' },
     }),
   ],
   Clients: [

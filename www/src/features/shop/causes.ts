@@ -95,8 +95,7 @@ function rareActions(
     ${widgets.tools(['cut', 'add', 'heal'])}
     <div class="button-row">
       ${placement && html`<button class="btn" title=${title} @click=${placement.act}>${placement.label}</button>`}
-      ${startOver && html`<button class="btn" @click=${() => startOver().catch(page.say)}>Start over</button>`}
-      ${page.compare && page.otherShop?.()}</div>
+      ${startOver && html`<button class="btn" @click=${() => startOver().catch(page.say)}>Start over</button>`}</div>
     ${model && html`<p class="shop-model">${model}</p>`} ${widgets.checks?.()}</details>`;
 }
 

@@ -31,7 +31,7 @@ export class DemonstrationPanels extends ShopPanels {
     if (widgets.isEditing || (ui.stories?.isOpen ? !hasPicture : !isFolded)) return screen;
     return {
       look: `${hasPicture ? screen.look : ''} shop question-only`,
-      header: () => widgets.header({ offersLearn: false }),
+      header: () => widgets.header(),
       view: screen.view,
       details: hasPicture ? screen.details : undefined,
       timeline: () => this.question(),

@@ -15,6 +15,7 @@ type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'guide'>;
 const MAY_BE_SHOP = ['shop', 'demonstration', 'scenario', 'own'];
 
 export class ShopMode implements Mode {
+  readonly place = 'shop';
   readonly isNarrated = true;
   readonly firstTab = 'shoppers';
   /** The speed to return to when the user leaves the shop. */
@@ -46,7 +47,7 @@ export class ShopMode implements Mode {
 
   screen(widgets: Widgets): Screen {
     if (!this.app.run.snap) {
-      const header = () => widgets.header({ offersLearn: false });
+      const header = () => widgets.header();
       return { look: 'shop', header, caption: widgets.sentence };
     }
     const { isPhone, width, room, selection, why, view } = this.app.ui;

@@ -60,12 +60,12 @@ export class ShopPanels {
     this.page.announce(hasCost ? `${costText(outcomes)} ${status}.` : `${status}.`);
   }
 
-  /** Only the simulator can compare designs, so a real ring leads there. */
   compareButton(): unknown {
-    const { compare, otherShop } = this.page;
-    return compare
-      ? html`<button class="btn to-designs" @click=${compare.open}>Compare designs</button>`
-      : otherShop?.();
+    const { compare } = this.page;
+    return (
+      compare &&
+      html`<button class="btn to-designs" @click=${compare.open}>Compare designs</button>`
+    );
   }
 
   /** A phone's first tab has this in place of the health panel. */
@@ -167,6 +167,6 @@ export class ShopPanels {
     const titles = new Set([...tasks.map(({ title }) => title), ...things.results.keys()]);
     return html`<details class="task-menu" @focusout=${closeOnBlur} @keydown=${keys}>
       <summary class="quiet">Try ${tasks.indexOf(current) + 1} of ${tasks.length}<i class="caret"></i></summary>
-      <div tabindex="-1" @click=${close}>${[...titles].map(entry)} ${this.page.otherShop?.()}</div></details>`;
+      <div tabindex="-1" @click=${close}>${[...titles].map(entry)}</div></details>`;
   }
 }

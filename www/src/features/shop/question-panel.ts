@@ -46,7 +46,7 @@ export function questionPanel(
   const { asked, offer, isBusy, reason, details, rush } = demonstration;
   const number = asked ? PATH.indexOf(asked.id) + 1 : 0;
   const summary = asked ? undefined : summaryOf(ui.teaching.question?.id, ring.situation());
-  const endings = html`<p class="endings">${button(rush, 'btn')} ${page.otherShop?.()}
+  const endings = html`<p class="endings">${button(rush, 'btn')} ${page.realShop?.()}
     <button class="btn" @click=${() => ring.startOver?.().catch(ui.say)}>Start over</button></p>`;
   const result = html`<p data-testid="sentence" data-announce>${statement(reason ?? summary?.text ?? '')}</p>`;
   const main = html`<button class="go shop-action" ?data-announce=${Boolean(offer)} aria-disabled=${!offer}

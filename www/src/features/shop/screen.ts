@@ -68,7 +68,7 @@ export function shopScreen(
   const isGuided = widgets.isEditing || classroom?.hasPanel || hasTour;
   const common: Screen = {
     look: 'shop',
-    header: () => [isComparing ? nothing : skipLinks(), widgets.header({ offersLearn: false })],
+    header: () => [isComparing ? nothing : skipLinks(), widgets.header()],
     timeline: () => question ?? widgets.timeline?.({ isBrief: true }),
   };
 

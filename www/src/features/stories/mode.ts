@@ -3,16 +3,15 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { situationOf } from '../../ports/simulated/situation';
 import type { App } from '../../state/app';
-import { plainText } from '../../state/node-marks';
 import { isShop } from '../../state/shop/scenario';
 import type { Offer } from '../../state/shop/situation';
 import { markIcon } from '../../ui/marks';
-import type { Overlay } from '../../ui/mode';
+import type { Overlay, Screen } from '../../ui/mode';
 import { partitionText } from '../../ui/node-groups';
 import { withDiscs } from '../../ui/node-tag';
 import { quorumCards } from '../../ui/ring/quorum-cards';
 import type { GossipView } from '../../ui/shop/gossip-page';
-import { storyCaption } from '../../ui/story-caption';
+import { storyScreen } from '../../ui/story-screen';
 import { comparisonCards } from './comparison-cards';
 import type { Storyteller } from './stories';
 
@@ -26,25 +25,30 @@ function side({ run, ui }: Deps, stories: Storyteller): TemplateResult | typeof 
       ? html`<button class="btn ${look}" @click=${() => ui.guard(Promise.resolve(offer.act()))}>${offer.label}</button>`
       : nothing;
   const { sides = [], zones = [] } = situationOf(run) ?? {};
-  const back = ui.isPhone ? 'Back' : `Back to the ${isShop(run) ? 'shop' : 'run'}`;
   const toggle = ({ target }: Event) => stories.showHistory((target as HTMLDetailsElement).open);
   const history = html`<details @toggle=${toggle}><summary>History</summary>${stories.strips()}</details>`;
-  const title = withDiscs(run, story.title);
   const reality = html`<section class="story-reality" data-announce><h3>What really happened</h3>
     <p>${withDiscs(run, step.reality ?? '')}</p></section>`;
-  return html`<aside class="story-side" aria-label=${plainText(story.title)}><h2>${title}</h2>
-    ${button({ label: back, act: stories.close }, 'story-exit')} ${button(stories.undoOffer() ?? stories.anotherOffer())}
+  return html`${button(stories.undoOffer() ?? stories.anotherOffer())}
     ${sides.length > 1 ? html`<p class="story-partition">${markIcon('cut')} ${partitionText(sides, zones)}</p>` : nothing}
     ${quorumCards(run, step.spotlight)} ${comparisonCards(step.comparison)}
     ${button(stories.hintOffer(), 'hint-offer')} ${button(stories.whatIfOffer(), 'what-if-offer')}
-    ${step.reality ? reality : nothing} ${story.key && !story.branch ? history : nothing}</aside>`;
+    ${step.reality ? reality : nothing} ${story.key && !story.branch ? history : nothing}`;
 }
 
-function caption(app: Deps, stories: Storyteller): TemplateResult | typeof nothing {
+function screenOf(app: Deps, stories: Storyteller): Screen {
   const { story, step, at } = stories.player;
-  if (!story || !step) return nothing;
-  const [move, close] = [(by: -1 | 1) => stories.move(by), () => app.ui.guard(stories.close())];
-  return storyCaption(app, { text: step.text, at, length: story.steps.length, move, close });
+  if (!story || !step) return { look: 'in-story' };
+  return storyScreen(app, {
+    title: story.title,
+    home: isShop(app.run) ? 'shop' : 'run',
+    side: () => side(app, stories),
+    text: step.text,
+    at,
+    length: story.steps.length,
+    move: (by) => stories.move(by),
+    close: () => app.ui.guard(stories.close()),
+  });
 }
 
 export const storyMode = (app: Deps, stories: Storyteller, gossip: GossipView): Overlay => ({
@@ -58,10 +62,8 @@ export const storyMode = (app: Deps, stories: Storyteller, gossip: GossipView): 
   shortcut: (press) => (gossip.topic ? gossip.shortcut(press) : null),
 
   screen: (widgets) => ({
-    look: 'in-story',
+    ...screenOf(app, stories),
     header: () => widgets.plainHeader(),
-    footer: () => caption(app, stories),
-    details: () => side(app, stories),
     ...(gossip.topic && gossip.screen()),
   }),
 });

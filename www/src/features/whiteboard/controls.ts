@@ -121,6 +121,9 @@ function paceText({ pace, note }: RingClock): string {
   return { paused: 'Paused', slowed: 'Slow motion', steady: '' }[pace.is];
 }
 
+export const scriptFooter = (sentence: unknown): TemplateResult =>
+  html`<section class="board-footer" aria-label="Caption"><div class="board-caption">${sentence}</div></section>`;
+
 /** The caption, and the buttons that control time. */
 export function footer(board: Board, guidance?: Guidance): TemplateResult {
   const { run, ui, clock, history } = board.ring;

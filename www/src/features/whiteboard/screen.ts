@@ -5,10 +5,9 @@ import { keyed } from 'lit/directives/keyed.js';
 import type { Clicker, KeyHandler, KeyPress } from '../../state/keys';
 import type { Guidance } from '../../ui/board-view';
 import { styles as cardStyles } from '../../ui/key-form/key-form';
-import type { Region, Screen, Tab } from '../../ui/mode';
-import type { Board } from './board';
-import { CLIENTS } from './board';
-import { footer, ringControls, togglePause } from './controls';
+import { guideColumn, type Region, type Screen, type Tab } from '../../ui/mode';
+import { type Board, CLIENTS, type Client } from './board';
+import { footer, ringControls, scriptFooter, togglePause } from './controls';
 import { insidePanel } from './inside';
 import { storesTable } from './stores';
 import ownStyles from './whiteboard.css?inline';
@@ -22,7 +21,13 @@ export interface Surroundings {
   view?: Region;
   /** Describes the run, above the cards. */
   about?: Region;
-  /** Replaces the caption and the clock, for a run that has its own pace. */
+  /** The editor, a guide or a class. It takes the column of the cards, which follow below it. */
+  panel?: Region;
+  /** Whether the panel needs the room of the cards. */
+  foldsCards?: boolean;
+  /** Replaces the cards of Ann and Bob, for a task or a class. */
+  card?: Region;
+  /** Replaces the sentence of a run that has a later script. The timeline then has its clock. */
   caption?: Region;
   /** Adds a main button to the caption and the clock. */
   guidance?: () => Guidance;
@@ -35,49 +40,61 @@ export interface Surroundings {
   timeline?: Region;
 }
 
+const description = (about: Region): TemplateResult =>
+  html`<aside class="board-about" aria-label="Guide">${about()}</aside>`;
+
 export class BoardScreen implements KeyHandler {
   constructor(private readonly board: Board) {}
 
   screen(surroundings: Surroundings): Screen {
     const { board } = this;
-    const { header, view, about, caption, guidance, details, tools, timeline } = surroundings;
+    const { header, view, caption, guidance, details, timeline } = surroundings;
     const { controls = () => ringControls(board) } = surroundings;
     const common: Screen = {
       look: caption ? 'whiteboard is-scripted' : 'whiteboard',
       header,
       view,
-      caption,
-      footer: caption ? undefined : () => footer(board, guidance?.()),
-      details: () => this.details(details),
+      footer: () => (caption ? scriptFooter(caption()) : footer(board, guidance?.())),
+      details: () => html`<aside class="insp board-details" aria-label="Stores" tabindex="0"
+        >${details?.() ?? [storesTable(board), insidePanel(board)]}</aside>`,
       timeline,
     };
-    const [ann, bob] = CLIENTS.map(
-      (client) => () =>
-        keyed(client, html`<div class="board-card">${board.card(client).template()}</div>`),
-    );
-    const description = () =>
-      about ? html`<aside class="board-about" aria-label="Guide">${about()}</aside>` : nothing;
-    if (board.ring.ui.isPhone) {
-      // The shell opens `desk` by default, and `insp` for a selection.
-      const tabs: Tab[] = [
-        ...(about ? [{ id: 'guide', label: 'Guide', body: description }] : []),
-        { id: 'desk', label: 'Ann', body: ann },
-        { id: 'bob', label: 'Bob', body: bob },
-        { id: 'insp', label: 'Stores' },
-        { id: 'ring', label: 'Ring', body: () => html`${controls()} ${tools?.()}` },
-      ];
-      return { ...common, tabs };
-    }
-    const guide = () => html`<div class="board-clients">${description()}
-      <aside class="board-cards" aria-label="Clients">${ann?.()} ${bob?.()}</aside></div>`;
-    return { ...common, guide, controls };
+    return board.ring.ui.isPhone
+      ? { ...common, tabs: this.#tabs(surroundings, controls) }
+      : { ...common, guide: () => this.#clients(surroundings), controls };
   }
 
-  /** The column beside the ring. */
-  details(content?: Region): TemplateResult {
-    const { board } = this;
-    return html`<aside class="insp board-details" aria-label="Stores" tabindex="0"
-      >${content?.() ?? [storesTable(board), insidePanel(board)]}</aside>`;
+  #card(client: Client): unknown {
+    return keyed(client, html`<div class="board-card">${this.board.card(client).template()}</div>`);
+  }
+
+  #clients({ about, panel, foldsCards, card }: Surroundings): TemplateResult {
+    const content = card?.() ?? CLIENTS.map((client) => this.#card(client));
+    const cards = html`<section class="board-cards" aria-label="Clients">${content}</section>`;
+    if (!panel)
+      return html`<div class="board-clients">${about && description(about)} ${cards}</div>`;
+    const folded = html`<details class="board-folded-cards"
+      ><summary class="quiet">${card ? 'Client' : 'Ann and Bob'}<i class="caret"></i></summary>${cards}</details>`;
+    return guideColumn(panel(), nothing, foldsCards ? folded : cards);
+  }
+
+  /** The shell opens `guide` for a step, `desk` by default, and `insp` for a selection. */
+  #tabs({ about, panel, card, tools }: Surroundings, controls: Region): Tab[] {
+    const guide = panel
+      ? () => html`<aside class="guide" aria-label="Guide">${panel()}</aside>`
+      : about && (() => description(about));
+    const cards: Tab[] = card
+      ? [{ id: 'desk', label: 'Actions', body: card }]
+      : [
+          { id: 'desk', label: 'Ann', body: () => this.#card('Ann') },
+          { id: 'bob', label: 'Bob', body: () => this.#card('Bob') },
+        ];
+    return [
+      ...(guide ? [{ id: 'guide', label: 'Guide', body: guide }] : []),
+      ...cards,
+      { id: 'insp', label: 'Stores' },
+      { id: 'ring', label: 'Ring', body: () => html`${controls()} ${tools?.()}` },
+    ];
   }
 
   /** A clicker's Next skips a wait, or shows the next hop of a paused run. */

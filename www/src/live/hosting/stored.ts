@@ -37,10 +37,9 @@ interface StoredRing<Link> extends RingPlan {
 }
 
 export class OwnRing {
-  /** `query` is that of the ring's address. New rings of up to `lettersMax` nodes get letter tokens. */
+  /** New rings of up to `lettersMax` nodes get letter tokens. */
   constructor(
     readonly storedAs: string,
-    readonly query: string,
     private readonly defaults: RingPlan,
     private readonly lettersMax = 0,
   ) {}
@@ -127,8 +126,8 @@ export class OwnRing {
   }
 }
 
-export const CART_RING = new OwnRing('dynamo.live', 'live', { nodes: 6, zones: [] }, 12);
-export const SHOP_RING = new OwnRing('dynamo.live-shop', 'live=shop', {
+export const CART_RING = new OwnRing('dynamo.live', { nodes: 6, zones: [] }, 12);
+export const SHOP_RING = new OwnRing('dynamo.live-shop', {
   nodes: 12,
   zones: SHOP_ZONES,
 });

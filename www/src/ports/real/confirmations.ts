@@ -49,7 +49,7 @@ export class Confirmations {
     };
     if (!partitionOf(this.ring.members)) return run();
     const caption =
-      'A live ring has one network partition at a time, so this one replaces the first.';
+      'A real ring has one network partition at a time, so this one replaces the first.';
     this.#ask(() => ({ caption, action: { label: 'Replace the partition', run } }), false);
   }
 

@@ -159,7 +159,7 @@ export function paramsOf(
   return {
     ...(kind === 'shop' && { explore: '' }),
     ...((kind === 'demonstration' || kind === 'whiteboard') && { [kind]: '' }),
-    ...(id && kind !== 'figure' && kind !== 'whiteboard' && { [kind]: id }),
+    ...(id && !['figure', 'whiteboard', 'own'].includes(kind) && { [kind]: id }),
     ...(id && position),
     ...(!isImplied && { view: shown }),
     ...(draft !== null && { editor: '' }),
@@ -175,7 +175,7 @@ export function titleOf(place: Place, runTitle: string, guideViews: string[]): s
     'first-minute': '',
     'six-nodes': topic,
     whiteboard: 'Whiteboard',
-    shop: 'Explore',
+    shop: 'Shop',
     demonstration: 'Demonstration',
     lesson: `Lesson ${place.subject.id}: ${topic}`,
     figure: 'Figure',

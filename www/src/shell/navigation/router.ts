@@ -148,7 +148,11 @@ export class Router {
     this.#before = this.#visit();
     const isSameStory = isSame(to.story, ui.stories?.bookmark());
     if (to.story !== undefined && !isSameStory) await ui.stories?.leave();
-    const { resumed, story: own } = to.subject ? await this.#enterSubject(to, to.subject) : {};
+    const {
+      resumed,
+      story: own,
+      layout,
+    } = to.subject ? await this.#enterSubject(to, to.subject) : {};
     if (to.forgetsCourse) this.visits.all = this.visits.all.filter((it) => !isInCourse(it.subject));
     // The user may have pressed Present while the lesson's first step was still opening.
     const isWanted = wasPresented || (!resumed && guide.isPresented);
@@ -157,6 +161,10 @@ export class Router {
     ui.adjust({ layout: to.layout ?? ui.layout, view: to.view ?? ui.view });
     const open = resumed?.draft ?? ui.place.draft;
     await this.#showDraft(to.draft === null ? null : to.draft || (open ?? to.draft ?? null));
+    // The editor or a tool may have moved a lesson to the whiteboard. Choosing it brings it back.
+    const isChosen = to.run === undefined && !to.layout && ui.place.draft === null;
+    if (isChosen && layout && layout !== ui.layout)
+      ui.adjust({ layout, view: guide.isLesson ? ui.view : (to.view ?? '') });
     this.#adoptSubject();
     const story = to.story === undefined ? own : to.story;
     if (!story || ui.stories?.isOpen) return;
@@ -170,18 +178,18 @@ export class Router {
     if (draft === ui.place.draft) return;
     this.surface.closeEditor();
     if (draft === null) return;
-    // The editor is a panel of Explore, beside the run.
+    // The editor is a panel of the whiteboard or the shop.
     guide.present(false);
     await guide.detour?.end();
     const view = subjectOfView(ui.view) && !guide.isLesson ? '' : ui.view;
     ui.adjust({ draft: await this.surface.openEditor(draft), layout: 'explore', view });
   }
 
-  /** Returns the visit that it has resumed, and the story to open, if any. */
+  /** Returns the visit that it has resumed, the story to open, and the subject's usual layout. */
   async #enterSubject(
     to: Destination,
     subject: Subject,
-  ): Promise<{ resumed?: Visit; story?: object }> {
+  ): Promise<Pick<Start, 'story' | 'layout'> & { resumed?: Visit }> {
     const { past } = this.app;
     const start: Start = to.load
       ? { subject, isFresh: true, load: to.load }
@@ -192,7 +200,7 @@ export class Router {
     // Back also returns to an earlier branch or seed of a subject.
     if (to.run && to.run !== past.id) await past.stepTo(to.run);
     const resumed = visit === here ? undefined : visit;
-    return { resumed, story: resumed?.story ?? start.story };
+    return { resumed, story: resumed?.story ?? start.story, layout: start.layout };
   }
 
   #visitFor(to: Destination, start: Start, here: Visit | null): Visit | undefined {

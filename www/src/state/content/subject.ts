@@ -6,7 +6,7 @@ export type Subject =
   // A lesson's copy is a place of its own, so that it does not replace the visitor's whiteboard.
   | { kind: 'whiteboard'; id?: 'copy' }
   // `lesson` is set for a link to another version of that lesson, from which the course continues.
-  | { kind: 'own'; id?: undefined; lesson?: string }
+  | { kind: 'own'; id?: 'whole-run'; lesson?: string }
   | { kind: 'lesson' | 'puzzle' | 'scenario' | 'figure'; id: string };
 
 export const OWN: Subject = { kind: 'own' };

@@ -64,8 +64,8 @@ export interface ShopLinks {
   /** The table of designs. */
   readonly compare?: { isOpen(): boolean; open(): void };
   pictures?(): Pictures | undefined;
-  /** The link from the simulated shop to the real one, or back. */
-  otherShop?(): unknown;
+  /** The link that ends the demonstration. */
+  realShop?(): unknown;
   /** Whether a picture hides the shop's buttons. */
   isCovered?(): boolean;
 }

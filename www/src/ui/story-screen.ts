@@ -1,12 +1,19 @@
-/** The sentence of a story's step, and the buttons that move through it. `story.css` styles it. */
+/** The screen of a story, on both engines. `story.css` styles it. */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import { plainText } from '../state/node-marks';
 import type { RunView } from '../state/run-store';
 import type { UiState } from '../state/ui-state';
+import type { Region, Screen } from './mode';
 import { withDiscs } from './node-tag';
 import { withTerms } from './terms';
 
-export interface StoryPosition {
+export interface ShownStory {
+  title: string;
+  /** Where Back leads. */
+  home: 'shop' | 'run';
+  /** Follows the title and Back, beside the ring. */
+  side: Region;
   text: string;
   /** The index of the step, and the number of steps. */
   at: number;
@@ -29,9 +36,11 @@ function markTerms(text: string): string {
   });
 }
 
-export function storyCaption(
-  { run, ui }: { run: RunView; ui: UiState },
-  { text, at, length, move, close }: StoryPosition,
+type Stores = { run: RunView; ui: UiState };
+
+function caption(
+  { run, ui }: Stores,
+  { text, at, length, move, close }: ShownStory,
 ): TemplateResult {
   const isLast = at === length - 1;
   const next = () => (isLast ? close() : move(1));
@@ -41,4 +50,13 @@ export function storyCaption(
     <button class="btn" aria-label="Previous step" title="Previous step (Page Up)" aria-disabled=${at === 0}
       @click=${() => move(-1)}>‹</button>
     <button class="go story-next" title="Page Down" @click=${next}>${isLast ? 'Done' : 'Next'}</button></section>`;
+}
+
+export function storyScreen(stores: Stores, story: ShownStory): Screen {
+  const { title, home, side, close } = story;
+  const details = () => html`<aside class="story-side" aria-label=${plainText(title)}
+    ><h2>${withDiscs(stores.run, title)}</h2>
+    <button class="btn story-exit" @click=${close}>${stores.ui.isPhone ? 'Back' : `Back to the ${home}`}</button>
+    ${side()}</aside>`;
+  return { look: 'in-story', footer: () => caption(stores, story), details };
 }

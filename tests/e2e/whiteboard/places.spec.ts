@@ -1,0 +1,124 @@
+/** The three places, the engine of each, and what the whiteboard keeps with every view and panel. */
+
+import { expect, type Page, test } from '@playwright/test';
+import { Machine } from '../support/nodes';
+import { animations, face, showView } from '../support/page';
+import { SLOW, Whiteboard } from '../support/whiteboard';
+
+test.use({ viewport: { width: 1280, height: 720 } });
+
+const place = (page: Page, name: string) =>
+  page.getByRole('navigation', { name: 'Places' }).getByText(name, { exact: true });
+const engine = (page: Page, name: string) =>
+  page.getByRole('group', { name: 'Engine' }).getByText(name);
+
+async function expectPlace(page: Page, name: string, on: string, address: RegExp): Promise<void> {
+  await expect(page).toHaveURL(address);
+  await expect(page.locator(`.app.${name.toLowerCase()}`)).toBeVisible(SLOW);
+  await expect(place(page, name)).toHaveAttribute('aria-current', 'page');
+  await expect(engine(page, on)).toHaveAttribute('aria-current', 'true');
+  await expect(page).toHaveTitle(new RegExp(`^${name} ${on === 'Simulated' ? '·' : 'on real'}`));
+}
+
+test('each place remembers its engine, unless the address names the simulator', async ({
+  page,
+}) => {
+  await page.goto('/');
+  await place(page, 'Whiteboard').click();
+  await engine(page, 'Real nodes').click();
+  await expectPlace(page, 'Whiteboard', 'Real nodes', /\?live$/);
+  await place(page, 'Shop').click();
+  await expectPlace(page, 'Shop', 'Simulated', /\?explore$/);
+  expect(page.workers().filter((it) => it.url().includes('peer'))).toEqual([]);
+  await page.reload();
+  await place(page, 'Whiteboard').click();
+  await expectPlace(page, 'Whiteboard', 'Real nodes', /\?live$/);
+  await page.goto('/?whiteboard');
+  await place(page, 'Shop').click();
+  await place(page, 'Whiteboard').click();
+  await expectPlace(page, 'Whiteboard', 'Simulated', /\?whiteboard$/);
+});
+
+test('the ring of edge stays open in both places, also after the simulator', async ({ page }) => {
+  const machine = new Machine();
+  try {
+    await page.goto((await machine.edge()).link);
+    const board = Whiteboard.on(page);
+    await board.type('Ann', 'Key', 'apple');
+    await board.send('Ann', 'Put', 'write of apple succeeded');
+    await engine(page, 'Simulated').click();
+    await expectPlace(page, 'Whiteboard', 'Simulated', /\?whiteboard$/);
+    await place(page, 'Shop').click();
+    await expectPlace(page, 'Shop', 'Real nodes', /\?live=shop#ring=/);
+    await expect(page.locator('.zone-card')).toContainText('Edge', SLOW);
+    await page.goBack();
+    await engine(page, 'Real nodes').click();
+    await expectPlace(page, 'Whiteboard', 'Real nodes', /\?live#ring=/);
+    await expect(board.button('apple', board.table)).toBeVisible(SLOW);
+    await place(page, 'Shop').click();
+    await expectPlace(page, 'Shop', 'Real nodes', /\?live=shop#ring=/);
+  } finally {
+    await machine.end();
+  }
+});
+
+test('every view and panel keeps the header, the caption, the cards and the controls', async ({
+  page,
+}) => {
+  await animations(page, 'skip');
+  const board = await Whiteboard.open(page);
+  await board.send('Ann', 'Put', 'A, B and C store it');
+  const frame = () =>
+    Promise.all([
+      ...['.masthead', '.board-footer'].map((it) => page.locator(it).boundingBox()),
+      page
+        .locator('.masthead')
+        .innerText()
+        .then((it) => it.replace(/View:\s+\w+/, '')),
+      ...['.board-caption', '.board-controls'].map((it) => page.locator(it).innerText()),
+      page.locator('.key-form').count(),
+      board.button('Undo').count(),
+    ]);
+  const before = await frame();
+  for (const view of ['Sequence', 'Versions', 'Merkle', 'Membership', 'Compare', 'Ring']) {
+    await showView(page, view);
+    await expect(page.locator('.app')).toHaveAttribute('aria-busy', 'false');
+    await expect.poll(frame, view).toEqual(before);
+  }
+  await board.button('Editor').click();
+  const text = page.getByRole('textbox', { name: 'The scenario as text' });
+  await expect(text).toBeFocused();
+  await expect.poll(frame, 'the editor').toEqual(before);
+
+  await page.getByText('Ann and Bob', { exact: true }).click();
+  await board.send('Bob', 'Put', 'Bob’s write of cart:ann succeeded');
+  await expect(text).toContainText('"jam"');
+  await board.button('Undo').click();
+  await expect(board.caption).toContainText('You undid Bob’s write');
+  await text.press('ControlOrMeta+End');
+  await expect(text).toContainText('"milk"');
+  await expect(text).not.toContainText('"jam"');
+});
+
+test('a lesson’s copy shows the whole run, with the timeline in place of Undo', async ({
+  page,
+}) => {
+  const board = Whiteboard.on(page);
+  const script = async () => JSON.parse(await face(page, (it) => it.scenario())).script;
+  await page.addInitScript("localStorage.setItem('dynamo-playground.layout', 'explore')");
+  await page.goto('/?lesson=2');
+  await expect(page.locator('.app.learn')).toHaveAttribute('aria-busy', 'false');
+  const whole = await script();
+  await place(page, 'Whiteboard').click();
+  await expect(board.button('Undo')).toBeVisible();
+  expect((await script()).length).toBeLessThan(whole.length);
+  await board.button('Show the whole run').click();
+  await expect(page.getByRole('region', { name: 'Time' })).toBeVisible();
+  await expect(board.button('Undo')).toBeHidden();
+  await expect(board.card('Bob')).toBeVisible();
+  expect(await script()).toEqual(whole);
+  await page.reload();
+  await board.button('Back to lesson 2').click();
+  await expect(place(page, 'Course')).toHaveAttribute('aria-current', 'page');
+  await expect(page).toHaveURL(/\?lesson=2$/);
+});
