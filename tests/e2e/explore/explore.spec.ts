@@ -1,7 +1,7 @@
 /** Explore opens calm: few controls, none of them on the drawing, and the rest on request. */
 
 import { expect, type Page, test } from '@playwright/test';
-import { Playground, SIX_NODES, unfoldTools } from '../support/page';
+import { Playground, SIX_NODES } from '../support/page';
 
 /** Skip links appear only when they have the focus. */
 const CONTROLS =
@@ -44,18 +44,16 @@ test('the legend, the checks and the details of time appear on request', async (
   }
 });
 
-for (const layout of ['learn', 'explore']) {
-  test(`after a tool, a guided scenario opens in the address’s layout, ${layout}`, async ({
-    page,
-  }) => {
-    await page.goto(`/?course&layout=${layout}`);
-    await unfoldTools(page);
-    await page.getByRole('button', { name: /^Futures/ }).click();
-    await page.getByRole('button', { name: /^Scenario: / }).click();
-    await page.getByRole('searchbox').fill('slow-node');
-    await page.locator('.offer').first().click();
-    await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
-    await expect(page.getByRole('region', { name: 'Time' })).toHaveCount(+(layout === 'explore'));
-    await expect(page.getByRole('group', { name: /^Ring of/ })).toBeVisible();
-  });
-}
+test('an example opens on the whiteboard with its steps, and a lesson after it in the course', async ({
+  page,
+}) => {
+  await page.goto('/?scenarios');
+  await page.getByRole('searchbox').fill('slow-node');
+  await page.locator('.offer').first().click();
+  await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();
+  await expect(page.getByRole('region', { name: 'Time' })).toBeVisible();
+  await expect(page.getByRole('group', { name: 'Bob', exact: true })).toBeAttached();
+  await page.getByRole('button', { name: /^Course/ }).click();
+  await page.getByRole('button', { name: /^Start/ }).click();
+  await expect(page.locator('.app.learn .lesson')).toContainText('Step 1 of');
+});

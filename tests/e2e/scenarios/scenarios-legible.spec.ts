@@ -1,4 +1,4 @@
-/** Every example and every lesson is legible on the whiteboard, and an example at each step in Learn. */
+/** Every example and every lesson is legible on the whiteboard, and an example at each step in the course. */
 
 import { expect, test } from '@playwright/test';
 import type { Step } from '../../../www/src/state/content/format';
@@ -21,8 +21,13 @@ interface Batch {
 }
 
 async function walk({ find, press, checkDrawing }: Tools, { scenarios, sizes }: Batch) {
+  const element = document.querySelector('dynamo-playground');
+  const show = (layout: 'learn' | 'explore') => {
+    element?.setAttribute('layout', layout);
+    return find(layout === 'learn' ? '.app.learn' : '.views summary');
+  };
   for (const { id, title, guide } of scenarios) {
-    document.querySelector('dynamo-playground')?.setAttribute('scenario', id);
+    element?.setAttribute('scenario', id);
     await find('.lesson .title', title);
     for (const [i, step] of guide.entries()) {
       await find('.lesson', `Step ${i + 1} of`);
@@ -31,15 +36,13 @@ async function walk({ find, press, checkDrawing }: Tools, { scenarios, sizes }: 
       const onward = await find('.lesson .go[aria-disabled=false]', /^(Next|All lessons)$/);
       await checkDrawing(`${id}-${i + 1}`, sizes);
       if (i === 0) {
-        await press(/^Inspect$/);
-        await find('.views summary');
+        await show('explore');
         await checkDrawing(`${id}-explore`, sizes);
-        await press(/^Learn$/);
-        await find('.app.learn');
+        await show('learn');
       }
       if (i + 1 < guide.length) await press(onward.innerText, '.lesson .go');
     }
-    await press(/^Inspect$/);
+    await show('explore');
     for (const [view, drawn] of [
       ['Sequence', '.seq, .view .first'],
       ['Versions', '.lineage'],
@@ -49,8 +52,9 @@ async function walk({ find, press, checkDrawing }: Tools, { scenarios, sizes }: 
       await find(drawn);
       await checkDrawing(`${id}-${view}`, sizes);
     }
-    await press(/^Learn$/);
-    await find('.app.learn');
+    await press('View:', '.views summary');
+    await press(/^Ring /, '.view-list button');
+    await show('learn');
   }
 }
 

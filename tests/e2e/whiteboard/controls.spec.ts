@@ -94,7 +94,7 @@ test('eight keys, a removal and twelve nodes stay legible, also after a reload',
   await expectLegible(page, 'eight-keys');
   const place = await board.placeOf(board.node('A'));
   await board.act('E', 'Remove from the ring…');
-  await board.button('Remove E').press('Enter');
+  await board.button('Remove E for good').press('Enter');
   await face(page, async (it) => it.seek((await it.state()).now_ms + 20_000));
   await expect(board.caption).toContainText(/E leaves the ring\..* zebra/);
   expect(await board.placeOf(board.node('A'))).toEqual(place);

@@ -105,15 +105,12 @@ class Directory {
     return { name, about, open: () => ui.guard(ui.go({}).then(act)) };
   }
 
-  #example({ id, title, keywords, scenario }: Example): Entry {
+  #example({ id, title, keywords }: Example): Entry {
     const subject = { kind: 'scenario', id } as const;
     const isCurrent = isSameSubject(this.parts.app.run.subject, subject);
-    const isOnBoard = this.parts.app.ui.isWhole && !scenario.guide;
-    const to: Destination = {
-      subject,
-      isFresh: isCurrent,
-      layout: isOnBoard ? 'explore' : undefined,
-    };
+    // An embedded element keeps the layout that its page has chosen.
+    const layout = this.parts.app.ui.isWhole ? 'explore' : undefined;
+    const to: Destination = { subject, isFresh: isCurrent, layout };
     return { ...this.#entry(...splitTitle(title), to), keywords, isCurrent };
   }
 

@@ -56,17 +56,23 @@ export class SimulatedWhiteboard {
     this.#changed();
   }
 
-  /** Whether a guide or a class leads the visitor. It has one card, and marks what it speaks of. */
+  /** Whether a guide or a class leads the visitor. Only the page's usual ring draws its marks. */
   get #isGuided(): boolean {
     const { guide, ui } = this.parts.app;
     return guide.isOpen || Boolean(ui.room?.title);
+  }
+
+  /** A task and a participant of a class have one card in place of two, and the toolbar. */
+  get #hasOneCard(): boolean {
+    const { guide, ui } = this.parts.app;
+    return Boolean(ui.room?.title) || (guide.isOpen && guide.steps.some((step) => step.do));
   }
 
   /** Any other ring needs the drawing and the toolbar for many tokens, nodes or keys. */
   get #isPlain(): boolean {
     const { app } = this.parts;
     const ring = app.run.snap?.ring;
-    if (this.#isGuided) return false;
+    if (this.#hasOneCard) return false;
     if (!ring) return isWhiteboard(app);
     const isLarge = ring.nodes.length > SMALL_RING || app.run.actions.some(startsClients);
     // On a ring with numbers, a newcomer needs a position, which only the toolbar's form takes.
@@ -75,7 +81,8 @@ export class SimulatedWhiteboard {
   }
 
   get #hasOwnRing(): boolean {
-    return this.isShown() && ['', 'ring'].includes(this.parts.app.ui.view) && this.#isPlain;
+    const isRing = ['', 'ring'].includes(this.parts.app.ui.view);
+    return this.isShown() && isRing && !this.#isGuided && this.#isPlain;
   }
 
   #changed = (): void => {
@@ -127,21 +134,22 @@ export class SimulatedWhiteboard {
   /** Proposes a merge in the card of the client that has read the siblings. */
   merge(get: OpView): void {
     const client = get.client === 'Bob' ? 'Bob' : 'Ann';
-    this.#board.card(this.#isGuided ? '' : client).proposeMerge(get);
+    this.#board.card(this.#hasOneCard ? '' : client).proposeMerge(get);
   }
 
   screen(widgets: Widgets): Screen {
     const { app } = this.parts;
     const isFree = isWhiteboard(app);
-    const isGuided = this.#isGuided;
     const guide = () => widgets.scenarioGuide({ withChecks: false });
     const screen = this.#screen.screen({
       header: widgets.header,
       view: this.#hasOwnRing ? this.#ring : undefined,
       about: isFree || originOf(app) ? undefined : guide,
-      panel: isGuided || widgets.isEditing ? () => widgets.guide(guide) : undefined,
+      panel: this.#isGuided || widgets.isEditing ? () => widgets.guide(guide) : undefined,
       foldsCards: widgets.isEditing,
-      card: isGuided ? () => widgets.taskControls() ?? this.requestForm('board-card') : undefined,
+      card: this.#hasOneCard
+        ? () => widgets.taskControls() ?? this.requestForm('board-card')
+        : undefined,
       caption: isFree ? undefined : () => this.#caption(widgets),
       controls: () => this.#controls(widgets),
       details: () => this.#details(widgets),

@@ -33,6 +33,14 @@ const WAIT_MS = 400;
 /** Completion lists no more names of nodes. */
 const NODES_MAX = 200;
 
+function isPlainJson(text: string): boolean {
+  try {
+    return Boolean(JSON.parse(text));
+  } catch {
+    return false;
+  }
+}
+
 export class Writing {
   #app: Deps;
   #own: Own;
@@ -57,6 +65,8 @@ export class Writing {
   #pending: Entry[] = [];
   /** The run's entries that have been seen, as JSON. */
   #known = new Set<string>();
+  /** The length of the run's scenario, which Undo shortens. */
+  #keptLength = 0;
   readonly #manual: URL | null;
 
   /** Without a text of one's own, that of the run in view. */
@@ -160,17 +170,23 @@ export class Writing {
     this.#isCopy = true;
   }
 
-  /** The text follows the whiteboard's Undo, and another size. Any other run closes the editor. */
   #opened = (): void => {
-    if (this.#isOpening) return;
-    if (!isWhiteboard(this.#app) || this.#mistake) {
+    if (!this.#isOpening) this.#followRun();
+  };
+
+  /**
+   * Rewrites the text after the whiteboard's Undo, or a change of its size. Any other run closes the
+   * editor, and so does a text with a comment or an error, which then stays among the drafts.
+   */
+  #followRun(): void {
+    if (!isWhiteboard(this.#app) || !isPlainJson(this.#text) || this.#mistake) {
       this.#close();
       return;
     }
     this.#newEntries();
     const insert = `${laidOut(JSON.parse(this.#app.run.kept) as ScenarioJson)}\n`;
     this.#view.dispatch({ changes: { from: 0, to: this.#view.state.doc.length, insert } });
-  };
+  }
 
   /** Returns the entries that the run's script has gained since the last call. */
   #newEntries(): Entry[] {
@@ -253,8 +269,13 @@ export class Writing {
     this.#view.dispatch({ effects: tell.of({ ...change, now: frame.now, expects }) });
   }
 
-  /** Redraws the marks when time passes an entry, or the result of an `expect` changes. */
+  /** Follows Undo. Redraws the marks when time passes an entry, or the result of an `expect` changes. */
   #moved = (): void => {
+    const { kept } = this.#app.run;
+    const wasUndone = isWhiteboard(this.#app) && kept.length < this.#keptLength;
+    this.#keptLength = kept.length;
+    if (wasUndone && !this.#isOpening) this.#followRun();
+    if (this.#isStopped) return;
     const { entries, now, expects } = this.#view.state.field(shown);
     const results = this.#app.run.snap?.state.expects ?? [];
     const to = this.#app.run.frame.now;

@@ -70,9 +70,11 @@ export class BoardScreen implements KeyHandler {
 
   #clients({ about, panel, foldsCards, card }: Surroundings): TemplateResult {
     const content = card?.() ?? CLIENTS.map((client) => this.#card(client));
-    const cards = html`<section class="board-cards" aria-label="Clients">${content}</section>`;
-    if (!panel)
-      return html`<div class="board-clients">${about && description(about)} ${cards}</div>`;
+    if (!panel) {
+      return html`<div class="board-clients">${about && description(about)}
+        <aside class="board-cards" aria-label="Clients">${content}</aside></div>`;
+    }
+    const cards = html`<div class="board-cards">${content}</div>`;
     const folded = html`<details class="board-folded-cards"
       ><summary class="quiet">${card ? 'Client' : 'Ann and Bob'}<i class="caret"></i></summary>${cards}</details>`;
     return guideColumn(panel(), nothing, foldsCards ? folded : cards);
