@@ -141,6 +141,7 @@ test('a switch keeps the run and is remembered, and a link keeps its layout', as
   const time = ((await stateOf(page)).now_ms / 1000).toFixed(3);
   await ring.button('Whiteboard').click();
   await ring.button('Show the whole run').click();
+  await expect(page).toHaveURL('/');
   for (const load of [async () => {}, () => page.reload()]) {
     await load();
     await expect(page.getByRole('timer')).toContainText(time);

@@ -116,6 +116,7 @@ test('a lesson’s copy shows the whole run, with the timeline in place of Undo'
   await expect(page.getByRole('region', { name: 'Time' })).toBeVisible();
   await expect(board.button('Undo')).toBeHidden();
   await expect(board.card('Bob')).toBeVisible();
+  await expect(page).toHaveURL('/');
   expect(await script()).toEqual(whole);
   await page.reload();
   await board.button('Back to lesson 2').click();

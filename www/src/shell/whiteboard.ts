@@ -167,12 +167,13 @@ export class SimulatedWhiteboard {
     return widgets.timeline({ isBrief });
   }
 
-  /** The script's events keep their captions, and an action of the visitor's gets the whiteboard's. */
+  /** The script's events keep their captions. A visitor's action, and a lesson's run, get the whiteboard's. */
   #caption(widgets: Widgets): unknown {
     const { app, door } = this.parts;
     const { run, actions, playback } = app;
-    const isVisitors = actions.issuer === 'visitor' && !this.#isGuided && !door.writing?.sentence;
-    const text = isVisitors && !playback.beats.text && this.#board.sentence;
+    const isNarrated = actions.issuer === 'visitor' || originOf(app) !== undefined;
+    const hasOther = this.#isGuided || door.writing?.sentence || playback.beats.text;
+    const text = isNarrated && !hasOther && this.#board.sentence;
     return text
       ? html`<p class="say" data-testid="sentence"><span>${withDiscs(run, text)}</span></p>`
       : widgets.sentence();

@@ -81,9 +81,9 @@ export async function showWholeRun(app: Deps): Promise<void> {
   if (!whole) return;
   const { key } = ui.selection;
   const load = async (): Promise<void> => {
+    ui.asked = { origin };
     await actions.load(whole.scenario, WHOLE_RUN);
     await playback.seek(whole.at_ms);
-    ui.asked = { origin };
     if (key) ui.select({ tab: 'key', key });
   };
   await ui.go({ subject: WHOLE_RUN, layout: 'explore', view: '', load });
