@@ -47,7 +47,8 @@ test('the legend, the checks and the details of time appear on request', async (
 test('an example opens on the whiteboard with its steps, and a lesson after it in the course', async ({
   page,
 }) => {
-  await page.goto('/?scenarios');
+  await page.goto('/?whiteboard');
+  await page.getByRole('button', { name: 'Examples' }).click();
   await page.getByRole('searchbox').fill('slow-node');
   await page.locator('.offer').first().click();
   await expect(page.getByRole('region', { name: 'Lesson' })).toBeVisible();

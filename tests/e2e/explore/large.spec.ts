@@ -47,7 +47,7 @@ test('a click among a thousand dots means the nearest one, and in the dial none'
   // Playwright's own box of a path has a margin for mitred corners.
   const dot = ring.node('M').locator('.dot');
   const box = await dot.evaluate((it) => it.getBoundingClientRect().toJSON());
-  await page.mouse.click(box.x + box.width / 2, box.y + box.height + 2);
+  await page.mouse.click(box.x + box.width / 2, box.y + box.height + 1);
   await expect(chosen).toHaveText('Node M');
   const dial = await page.locator('.ring .dial').boundingBox();
   if (!dial) throw new Error('there is no dial');

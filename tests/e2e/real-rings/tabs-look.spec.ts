@@ -13,8 +13,7 @@ test('a lone node says what it lacks, and the menu finds its ring again', async 
   const tab = await Tab.found(context);
   const { page } = tab;
   await expect(page.getByTestId('caption')).toContainText('The ring has 1 node, too few');
-  await page.goto('/?explore');
-  await page.getByRole('button', { name: /^Scenario: / }).click();
+  await page.goto('/?scenarios');
   await page.getByRole('button', { name: /^Ring teal/ }).click();
   await tab.isMember();
 });

@@ -45,7 +45,8 @@ test('puzzle scores and the draft of the lab open', async ({ page }) => {
 
 test('the lesson and the scenario that f505fc1a stored beside its shop open', async ({ page }) => {
   await visit(page, 'f505fc1a', '/?explore');
-  await page.getByRole('button', { name: /^Scenario: / }).click();
+  await page.getByRole('button', { name: /^Course/ }).click();
+  await page.getByRole('button', { name: 'Scenarios', exact: true }).click();
   await page.getByRole('button', { name: 'Zoë’s ring', exact: true }).click();
   await expect(page.locator('[data-node]')).toHaveCount(3);
   await page.getByRole('button', { name: /^Course/ }).click();

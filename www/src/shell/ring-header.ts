@@ -34,21 +34,29 @@ export function switchOf(parts: Parts): TemplateResult | typeof nothing {
 
 /** A phone's whiteboard has the switch in its sheet, and in free play also the menus. */
 export function ringHeader(parts: Parts): TemplateResult {
-  const { app, menu, views, modes } = parts;
-  const { isPhone, room } = app.ui;
+  const { app, views, modes } = parts;
+  const { isPhone } = app.ui;
   const origin = originOf(app);
-  // A class has its own name, and no other scenario to choose.
-  const name = room?.title
-    ? html`<span class="scenario"><b>${room.title}</b></span>`
-    : menu.button();
   const menus = html`${isPhone && modes.active.place !== 'shop' ? nothing : switchOf(parts)}
-    ${origin || (isOwnRing(app) && !room?.title && app.ui.isWhole) ? nothing : name} ${views.menu()} ${isPhone ? nothing : settingsButton(parts)}
+    ${origin ? nothing : runButton(parts)} ${views.menu()} ${isPhone ? nothing : settingsButton(parts)}
     <span class="quiet checks" role="group" aria-label="Checks">${checksSummary(app)}</span>
     ${isPhone ? nothing : classButton(parts)}`;
   const hasMenus = !isPhone || !isWhiteboard(app);
   const bar = html`<div class="bar" role="toolbar" aria-label="Scenario"
     >${origin && originButtons(app, origin)} ${hasMenus ? menus : nothing}</div>`;
   return headerWith(parts, hasMenus || origin ? bar : nothing, 'top');
+}
+
+/** Names the run, and opens the gallery. Beside its switch, the shop has no room for that. */
+export function runButton({ app, menu }: Parts): TemplateResult | typeof nothing {
+  const { room, isWhole, place } = app.ui;
+  // A class has its own name, and no other scenario to choose.
+  if (room?.title) return html`<span class="scenario"><b>${room.title}</b></span>`;
+  if (!isWhole || !isOwnRing(app)) return menu.button();
+  const gallery = app.ui.link({ page: { kind: 'scenarios' } });
+  return place.subject.kind === 'shop'
+    ? nothing
+    : html`<button class="quiet" aria-haspopup="dialog" @click=${gallery}>Examples</button>`;
 }
 
 function originButtons(app: App, { label, to, whole }: Origin): TemplateResult {

@@ -27,7 +27,7 @@ import { hasNumbers } from '../ui/ring/numbers';
 import { givenTurns } from '../ui/ring/turns';
 import { SMALL_RING } from '../ui/tint';
 import type { Parts } from './parts';
-import { settingsButton, switchOf } from './ring-header';
+import { runButton, settingsButton, switchOf } from './ring-header';
 import ownStyles from './whiteboard.css?inline';
 
 export class SimulatedWhiteboard {
@@ -217,7 +217,9 @@ export class SimulatedWhiteboard {
   /** What a phone's header has no room for. */
   #phoneTools(widgets: Widgets): TemplateResult {
     const { parts } = this;
-    const menus = isWhiteboard(parts.app) ? [parts.views.menu(), settingsButton(parts)] : nothing;
+    const menus = isWhiteboard(parts.app)
+      ? [runButton(parts), parts.views.menu(), settingsButton(parts)]
+      : nothing;
     return html`<div class="board-tools">${switchOf(parts)} ${menus} ${this.#runTools()}</div>
       ${isWhiteboard(parts.app) ? nothing : widgets.settings()}`;
   }

@@ -12,6 +12,12 @@ export type Openers = Partial<Record<PlaceName, (() => void) | false>>;
 
 const NAMES = { course: 'Course', whiteboard: 'Whiteboard', shop: 'Shop' };
 
+const TITLES = {
+  course: 'Lessons, practice and teaching',
+  whiteboard: 'Free play with your own keys',
+  shop: 'Many nodes in three data centres, under the load of shoppers',
+};
+
 export function ringLink(
   host: HTMLElement,
   place: RingPlace,
@@ -25,7 +31,8 @@ export function ringLink(
     rememberEngine(place, engine);
     handOver(address);
   };
-  return html`<a class=${look} href=${address} @click=${leave}>${label}</a>`;
+  return html`<a class=${look} href=${address} title=${label === NAMES[place] ? TITLES[place] : nothing}
+    @click=${leave}>${label}</a>`;
 }
 
 export function placeLinks(host: HTMLElement, shown: PlaceName, openers: Openers): unknown {
@@ -39,7 +46,7 @@ export function placeLinks(host: HTMLElement, shown: PlaceName, openers: Openers
         : ringLink(host, place, engineOf(place), name, look);
     }
     const isCourse = place === 'course';
-    return html`<button class=${look} aria-current=${place === shown ? 'page' : nothing}
+    return html`<button class=${look} title=${TITLES[place]} aria-current=${place === shown ? 'page' : nothing}
       aria-haspopup=${isCourse ? 'dialog' : nothing}
       aria-label=${isCourse ? 'Course: lessons, practice and teaching' : nothing}
       @click=${open}>${name}</button>`;

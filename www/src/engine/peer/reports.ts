@@ -403,7 +403,8 @@ function hasNews(before: Report | null, report: Report | null): boolean {
   return Boolean(report?.node?.events_ms.length) || stateOf(before) !== stateOf(report);
 }
 
-const VOLATILE_HOST = { sent: null, gossip: null, journalBytes: 0 };
+/** JSON omits them, so it makes no difference whether a report has them. */
+const VOLATILE_HOST = { sent: undefined, gossip: undefined, journalBytes: undefined };
 const VOLATILE = { now_ms: 0, next_event: 0, observation: '', events_ms: [], view: null };
 
 const unobserved = (id: number): Observed => ({

@@ -16,7 +16,7 @@ function actionOf(key: string, ring: object, { letters = true, typing = false } 
     isOnBoard: () => false,
     faults: (node: string) => (node === 'B' ? [{ label: 'Kill B', act: killB }] : []),
   } as unknown as KeyParts);
-  return actionFor({ key, typing } as KeyPress, keys.handlers(1, letters));
+  return actionFor({ key, typing, onStage: true } as KeyPress, keys.handlers(1, letters));
 }
 
 test('K kills the focused node, but not in a class, in a field, or with letters off', () => {
