@@ -61,7 +61,7 @@ test('a cut is chosen without a pointer, one way if wished', async ({ page }) =>
   await ring.button('Side of node B').press('Enter');
   await page.getByLabel(/One-way/).press('Space');
   await ring.button('Partition').press('Enter');
-  await expect(ring.sentence).toContainText('blocks messages from B to A, C, D, E and F');
+  await expect(ring.sentence).toContainText('drops all messages from B to A, C, D, E and F');
   await ring.button('Heal all').press('Enter');
   await expect(ring.button('Heal all')).toBeHidden();
 });

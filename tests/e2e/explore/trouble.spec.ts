@@ -218,7 +218,7 @@ for (const [opener, script] of [
   }) => {
     await page.route(`**/later-${script}*`, (route) => route.abort());
     const ring = await Playground.openRunning(page);
-    await page.getByRole('button', { name: new RegExp(`^${opener}: `) }).click();
+    await page.getByRole('button', { name: new RegExp(`^${opener}`) }).click();
     const panel = page.getByRole('dialog');
     await expect(panel.getByRole('alert')).toContainText(/could not be loaded.*load the page/);
     await panel.getByRole('button', { name: 'Close' }).click();

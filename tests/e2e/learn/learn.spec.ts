@@ -63,8 +63,8 @@ test('the first screen is small, and the keyboard alone gets through it', async 
   expect(await controls.filter({ visible: true }).count()).toBeLessThanOrEqual(12);
   expect((await page.locator('.app').innerText()).split(/\s+/).length).toBeLessThanOrEqual(80);
   expect(await violations(page)).toEqual([]);
-  // Nine controls of the header, the ring and its first node come before the main button.
-  for (let i = 0; i < 12; i++) await page.keyboard.press('Tab');
+  // Eight controls of the header, the ring and its first node come before the main button.
+  for (let i = 0; i < 11; i++) await page.keyboard.press('Tab');
   for (const name of BUTTONS.slice(0, 3)) {
     await expect(ring.button(name)).toBeFocused();
     await page.keyboard.press('Enter');

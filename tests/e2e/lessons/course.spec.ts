@@ -68,7 +68,10 @@ test('a scenario has an address, and a reload or Back keeps what was done', asyn
   await page.getByRole('searchbox').fill('lww slow clock');
   await button(page, /^Last write wins/).click();
   await expect(page).toHaveURL('/?scenario=lww-slow-clock');
-  await expect(button(page, /^Next$/)).toHaveAttribute('aria-disabled', 'false');
+  await expect(lesson(page).getByRole('button', { name: 'Next' })).toHaveAttribute(
+    'aria-disabled',
+    'false',
+  );
   await page.keyboard.press('PageDown');
   await expect(lesson(page)).toContainText('Step 2 of');
   await page.reload();

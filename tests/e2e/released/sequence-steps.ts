@@ -94,13 +94,13 @@ export async function perform(page: Page, site: URL, step: string): Promise<unkn
       return element.evaluate((host) =>
         Reflect.get(host, 'playground').command({ put: { key: 'k', value: 'by-the-reader' } }),
       );
-    case 'header':
-      return frame
-        .getByRole('navigation', { name: 'Places' })
-        .getByText(text)
-        .filter({ visible: true })
-        .last()
-        .click();
+    case 'header': {
+      // The recordings have the releases' names. Explore and Live ring are the two engines of Shop.
+      const header = frame.locator('.masthead:visible').last();
+      const name = { Explore: 'Simulated', 'Live ring': 'Real nodes' }[text];
+      await header.getByText(name ? 'Shop' : text, { exact: true }).click();
+      return name ? header.getByText(name).click() : undefined;
+    }
     default:
       throw new Error(`Unknown step "${step}". Add its verb to sequence-steps.ts.`);
   }

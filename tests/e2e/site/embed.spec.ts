@@ -144,7 +144,7 @@ test('a link far into a run opens where no worker may start', { tag: '@emulated'
 });
 
 test('what is asked for and is not there is told, to people and to the page', async ({ page }) => {
-  await page.goto('/?lesson=99');
+  await page.goto('/?lesson=99&layout=explore');
   const notice = page.getByText(`lesson: found 99, allowed 1 to ${LESSONS.length}`);
   await expect(notice).toBeVisible({ timeout: 30_000 });
   const told = await page.evaluate(async () => {

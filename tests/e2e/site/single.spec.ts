@@ -24,6 +24,7 @@ test('lesson 1 is played to its end from a file, and nothing else is asked for',
   const reader = await Reader.open(page, lesson.title, address);
   await reader.take(lesson, act);
   await expect(reader.ring.button('Next lesson')).toBeVisible();
+  await reader.ring.button('Whiteboard').click();
   await showView(page, 'Versions');
   await expect(page.locator('.lineage')).toBeVisible();
   expect(asked.filter((one) => one !== address)).toEqual([]);
