@@ -35,6 +35,8 @@ test('with 200 nodes the page goes on, and answers to what is done', async ({ pa
 test('a click among a thousand dots means the nearest one, and in the dial none', async ({
   page,
 }) => {
+  // In a lower window, the rows touch.
+  await page.setViewportSize({ width: 1440, height: 1000 });
   const ring = await Playground.open(page);
   await ring.at({ version: 1, config: { nodes: 1000 }, until_ms: UNTIL_MS, script: [] }, 1000);
   const chosen = page.getByRole('tabpanel').getByRole('heading', { level: 2 });
@@ -47,7 +49,7 @@ test('a click among a thousand dots means the nearest one, and in the dial none'
   // Playwright's own box of a path has a margin for mitred corners.
   const dot = ring.node('M').locator('.dot');
   const box = await dot.evaluate((it) => it.getBoundingClientRect().toJSON());
-  await page.mouse.click(box.x + box.width / 2, box.y + box.height + 1);
+  await page.mouse.click(box.x + box.width / 2, box.y + box.height + 2);
   await expect(chosen).toHaveText('Node M');
   const dial = await page.locator('.ring .dial').boundingBox();
   if (!dial) throw new Error('there is no dial');

@@ -1,5 +1,5 @@
 /**
- * Lessons can also be taken in the Explore layout. A few stand for all; `E2E_SCENARIOS=all` runs
+ * Lessons can also be taken on the whiteboard. A few stand for all; `E2E_SCENARIOS=all` runs
  * every one.
  */
 
@@ -14,7 +14,7 @@ for (const lesson of LESSONS) {
   const number = lesson.file.slice(0, 2);
   if (process.env.E2E_SCENARIOS !== 'all' && !SAMPLE.includes(number)) continue;
 
-  test(`lesson ${lesson.file} is played to its end in Explore`, async ({ page }) => {
+  test(`lesson ${lesson.file} is played to its end on the whiteboard`, async ({ page }) => {
     await page.setViewportSize({ width: 1280, height: 720 });
     const reader = await Reader.open(page, lesson.title);
     await reader.take(lesson, ACTS[number] ?? showMe);

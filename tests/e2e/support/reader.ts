@@ -71,8 +71,8 @@ export class Reader {
     this.panel = this.page.getByRole('region', { name: 'Lesson' });
   }
 
-  /** Opens a lesson from the guide. Its steps are held, so none ends just before a key press. */
-  static async open(page: Page, title: string, address = '/'): Promise<Reader> {
+  /** Opens a lesson on the whiteboard. Its steps are held, so none ends just before a key press. */
+  static async open(page: Page, title: string, address = '/?layout=explore'): Promise<Reader> {
     const reader = new Reader(await Playground.open(page, address));
     await animations(page, 'hold');
     await reader.choose(title);
