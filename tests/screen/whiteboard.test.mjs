@@ -134,6 +134,16 @@ test('Heal all faults restarts the killed nodes, and ends the partition', () =>
     expect(board.ring.host.journalBytes).toBe(one.world.machine('B').disk.bytes.length);
   }));
 
+test('a node joins on the side that the port has announced', () =>
+  withBoard({}, async (one, board) => {
+    await one.run('cut', () => board.act([{ cut: { from: [...'AB'], to: [...'CDEF'] } }]));
+    await one.world.scheduler.pass(3_000);
+    const side = board.ring.sideOfNewNode;
+    await one.run('join', () => board.addNode());
+    await until(one, () => board.statement.is === 'join');
+    expect(board.statement.side).toEqual(side);
+  }));
+
 test('a client keeps its context through any number of later requests', () =>
   withBoard({ hosts: 'durable-object' }, async (one, board) => {
     await press(one, 'Ann', 'put');

@@ -35,6 +35,13 @@ test('the verdict needs a hint, and claims a refusal only for unreachable replic
     const reaches = (node) => node === 0 || isReached;
     return new RequestNarrator({ ...ring, calls, reaches }).lessonOfHints(true)[1];
   };
+  const calls = [0, 1, 2].map((node) => ({
+    node,
+    fallback_for: node === 2 ? 3 : null,
+    answered_ms: 1,
+  }));
+  const enough = new RequestNarrator({ ...ring, calls, reaches: () => true }).lessonOfHints(true);
+  expect(enough[1]).toMatchObject([{ is: 'step-strict-accepts', acknowledged: 2 }]);
   expect(verdict(1, false)).toEqual([{ is: 'step-strict-refuses', need: 2, reachable: 1 }]);
   expect(verdict(null, false) ?? verdict(1, true) ?? verdict(1, undefined)).toBeUndefined();
 });
