@@ -13,7 +13,7 @@ test('a delete is sent from a card, and its tombstone is seen at every replica',
   await ring.responded('Saved');
   await ring.card.getByRole('button', { name: 'More' }).click();
   await ring.send('Delete');
-  await ring.responded('cart:ann was deleted');
+  await ring.responded('The delete of cart:ann succeeded');
   const panel = page.getByRole('tabpanel', { name: 'Key' });
   await expect(panel.locator('.rr').filter({ hasText: 'deleted' })).toHaveCount(3);
   await expect(panel).toContainText('A delete writes a tombstone');

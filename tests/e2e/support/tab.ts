@@ -93,7 +93,7 @@ export class Tab {
 
   async delete(key: string): Promise<void> {
     await this.#send('Delete', key);
-    await expect(this.result).toContainText(`${key} was deleted.`, SLOW);
+    await expect(this.result).toContainText(`The delete of ${key} succeeded.`, SLOW);
   }
 
   // ── many at once, by the face for automation ────────────────────────────────────────────────

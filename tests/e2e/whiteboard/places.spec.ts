@@ -98,6 +98,13 @@ test('every view and panel keeps the header, the caption, the cards and the cont
   await text.press('ControlOrMeta+End');
   await expect(text).toContainText('"milk"');
   await expect(text).not.toContainText('"jam"');
+
+  // A text that the ring does not run is kept as a draft, instead of being rewritten.
+  await text.fill('{ "version": 1, "title": "Half done", "config": { "n": 0 } }');
+  await expect(page.getByText('1 error')).toBeVisible();
+  await board.button('Undo').click();
+  await expect(text).toBeHidden();
+  expect(await page.evaluate("localStorage['dynamo-playground.own']")).toContain('Half done');
 });
 
 test('a lesson’s copy shows the whole run, with the timeline in place of Undo', async ({
@@ -111,6 +118,7 @@ test('a lesson’s copy shows the whole run, with the timeline in place of Undo'
   const whole = await script();
   await place(page, 'Whiteboard').click();
   await expect(board.button('Undo')).toBeVisible();
+  await expect(engine(page, 'Real nodes')).toBeHidden();
   expect((await script()).length).toBeLessThan(whole.length);
   await board.button('Show the whole run').click();
   await expect(page.getByRole('region', { name: 'Time' })).toBeVisible();
@@ -122,4 +130,23 @@ test('a lesson’s copy shows the whole run, with the timeline in place of Undo'
   await board.button('Back to lesson 2').click();
   await expect(place(page, 'Course')).toHaveAttribute('aria-current', 'page');
   await expect(page).toHaveURL(/\?lesson=2$/);
+});
+
+test('beside an example’s steps, the inspector proposes a merge in Ann’s card', async ({
+  page,
+}) => {
+  const script = [
+    { at_ms: 100, put: { key: 'k', value: 'milk', via: 'A' } },
+    { at_ms: 200, put: { key: 'k', value: 'jam', via: 'B' } },
+    { at_ms: 500, get: { key: 'k', via: 'A', client: 'Ann' } },
+  ];
+  const guide = [{ say: 'Two siblings.', at_ms: 900, look: { key: 'k' } }];
+  const example = { version: 1, config: { nodes: 3 }, until_ms: 9000, script, guide };
+  await animations(page, 'skip');
+  await page.goto(`/?layout=explore&scenario=${encodeURIComponent(JSON.stringify(example))}`);
+  const board = Whiteboard.on(page);
+  await board.button('Inspector').click();
+  await page.getByRole('tab', { name: 'Key' }).click();
+  await board.button('Merge…').click();
+  await expect(board.card('Ann').getByRole('group', { name: 'Merge' })).toBeVisible();
 });

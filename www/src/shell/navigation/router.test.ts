@@ -137,6 +137,17 @@ test('Back from a tool returns to a lesson’s layout and view, but not to an ea
   expect(shown()).toMatchObject({ step: 1, view: 'hashing' });
 });
 
+test('choosing a lesson brings it back from the whiteboard, unless its editor is open', async () => {
+  const { go, shown } = await openTab();
+  await go(toLesson(2));
+  await go({ draft: '' });
+  await go(toLesson(2));
+  expect(shown()).toMatchObject({ layout: 'explore', draft: 'new' });
+  await go({ draft: null });
+  await go(toLesson(2));
+  expect(shown().layout).toBe('learn');
+});
+
 test('a script that loads a run leaves the lesson and its figure, and the lesson resumes', async () => {
   const { app, go, shown } = await openTab();
   await go(toLesson(6));
