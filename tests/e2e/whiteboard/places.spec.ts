@@ -57,6 +57,8 @@ test('the ring of edge stays open in both places, also after the simulator', asy
     await expect(board.button('apple', board.table)).toBeVisible(SLOW);
     await place(page, 'Shop').click();
     await expectPlace(page, 'Shop', 'Real nodes', /\?live=shop#ring=/);
+    await page.goBack();
+    await expectPlace(page, 'Whiteboard', 'Real nodes', /\?live#ring=/);
   } finally {
     await machine.end();
   }
@@ -99,11 +101,17 @@ test('every view and panel keeps the header, the caption, the cards and the cont
   await expect(text).toContainText('"milk"');
   await expect(text).not.toContainText('"jam"');
 
+  const edited = (await face(page, (it) => it.scenario())).replace(/"n": ?3/, '"n": 4');
+  await text.fill(edited);
+  await expect(page.getByRole('combobox', { name: 'N', exact: true })).toHaveValue('4');
+  await expect(page).toHaveURL(/\?whiteboard&editor$/);
+
   // A text that the ring does not run is kept as a draft, instead of being rewritten.
   await text.fill('{ "version": 1, "title": "Half done", "config": { "n": 0 } }');
   await expect(page.getByText('1 error')).toBeVisible();
   await board.button('Undo').click();
   await expect(text).toBeHidden();
+  await expect(page.getByRole('alert')).toContainText('The editor has closed');
   expect(await page.evaluate("localStorage['dynamo-playground.own']")).toContain('Half done');
 });
 

@@ -54,10 +54,10 @@ test('a put waits for nodes that are still starting', async ({ page }) => {
   const board = Whiteboard.on(page);
   await board.type('Bob', 'Key', 'quince');
   await board.send('Bob', 'Put', 'Starting the nodes');
+  await board.type('Bob', 'Key', 'walrus');
   resolve();
   await expect(board.caption).toContainText('Bob’s write of quince succeeded', SLOW);
-  await board.type('Ann', 'Key', 'walrus');
-  await board.send('Ann', 'Put', 'Ann’s write of walrus succeeded');
+  await board.send('Bob', 'Put', 'Bob’s write of walrus succeeded');
   await expect(board.table.locator('tbody th')).toContainText(['quince', 'walrus']);
 });
 

@@ -5,6 +5,7 @@ import { classCodeOf, type RingLink } from '../engine/link';
 import { GossipScreen, styles as gossipStyles } from '../features/gossip/screen';
 import { classRing } from '../features/live/class-ring';
 import { LivePage } from '../features/live/page';
+import { placeOfEntry } from '../features/live/place-history';
 import { WindowPage } from '../features/live/window-page';
 import type { Visit } from '../live/hosting/tab-nodes';
 import { WINDOW_PARAMETER } from '../live/hosting/window-marks';
@@ -37,7 +38,8 @@ export function openRing(
   // A class and the stress test are no choice of an engine.
   const isChoice = !code && !query.has('stress');
   if (isChoice) rememberRing(link ? { name: link.ring, isJoined: !watches } : undefined);
-  const isShop = !code && (watches ? query.get('live') === 'shop' : latestRealPlace() === 'shop');
+  const place = watches ? query.get('live') : (placeOfEntry() ?? latestRealPlace());
+  const isShop = !code && place === 'shop';
   if (isChoice) rememberEngine(isShop ? 'shop' : 'whiteboard', 'real');
   const visit: Visit = link
     ? { kind, link, isShop, isClass: code !== undefined }

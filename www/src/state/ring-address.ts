@@ -56,7 +56,12 @@ export function goToRing(fragment: string): void {
 /** Returns false in a sandboxed frame, which may not change its address. */
 function write(how: 'push' | 'replace', ring: string, ringLink: string): boolean {
   try {
-    history[`${how}State`]({ ringLink }, '', `${location.pathname}${location.search}#ring=${ring}`);
+    const { place } = (how === 'replace' && history.state) || {};
+    history[`${how}State`](
+      { ringLink, place },
+      '',
+      `${location.pathname}${location.search}#ring=${ring}`,
+    );
   } catch {
     return false;
   }

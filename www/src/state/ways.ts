@@ -15,7 +15,8 @@ export const isPresenting = ({ run, guide }: Pick<App, 'run' | 'guide'>): boolea
 /** Whether the stage has a run of the course, which the whiteboard would copy. */
 export function opensCopy(app: App): boolean {
   const { page, subject } = app.ui.place;
-  const hasRun = !['first-minute', 'figure', 'puzzles'].includes(subject.kind);
+  const hasRun =
+    app.run.kept !== '' && !['first-minute', 'figure', 'puzzles'].includes(subject.kind);
   return !page && (app.guide.isLesson || (isLearn(app) && hasRun && subject.kind !== 'whiteboard'));
 }
 

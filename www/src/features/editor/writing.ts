@@ -7,6 +7,7 @@ import { defaultKeymap, history, historyKeymap, isolateHistory } from '@codemirr
 import { EditorState, type StateEffect } from '@codemirror/state';
 import { EditorView, keymap, lineNumbers } from '@codemirror/view';
 import { html, nothing, type TemplateResult } from 'lit';
+import { ROUNDING_MS } from '../../engine/actions';
 import type { ScenarioError } from '../../engine/types';
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
@@ -32,6 +33,9 @@ type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past'
 const WAIT_MS = 400;
 /** Completion lists no more names of nodes. */
 const NODES_MAX = 200;
+
+const KEPT_AS_DRAFT =
+  'The editor has closed, because its text no longer describes the run. That text is under Examples.';
 
 function isPlainJson(text: string): boolean {
   try {
@@ -180,6 +184,7 @@ export class Writing {
    */
   #followRun(): void {
     if (!isWhiteboard(this.#app) || !isPlainJson(this.#text) || this.#mistake) {
+      if (isWhiteboard(this.#app)) this.#app.ui.say(KEPT_AS_DRAFT);
       this.#close();
       return;
     }
@@ -249,13 +254,20 @@ export class Writing {
     if (isRunning) return;
     const isStarter = !this.#hasLeft && this.#text === STARTER;
     // What somebody has done with the ring is a run of its own.
-    const hasActs = (shown.script ?? []).length > app.run.given;
+    const hasActs = !isWhiteboard(app) && (shown.script ?? []).length > app.run.given;
     if (!this.#hasLeft || hasActs) app.past.leave();
     this.#hasLeft = true;
     const at_ms = isStarter ? 0 : Math.min(app.run.frame.now, Number(until_ms));
+    // An edited whiteboard stays the whiteboard, until it gets a later script or another purpose.
+    const staysFree =
+      isWhiteboard(app) &&
+      !source.guide &&
+      until_ms === shown.until_ms &&
+      script.every((entry) => entry.at_ms <= at_ms + ROUNDING_MS);
+    const kind = staysFree ? { subject: app.run.subject, given: 0 } : { given: script.length };
     this.#isOpening = true;
     try {
-      await app.actions.restore({ name: this.#own.title, scenario, given: script.length, at_ms });
+      await app.actions.restore({ name: this.#own.title, scenario, at_ms, ...kind });
     } finally {
       this.#newEntries();
       this.#isOpening = false;
