@@ -157,7 +157,8 @@ export class RealPort implements RingPort {
         resolve();
       };
       const check = (): void => {
-        if (ring.failure || (ring.isSettled && ring.run.snap)) finish();
+        const hasStarted = ring.isSettled && ring.run.snap;
+        if (hasStarted || ring.failure || !absenceOf(ring)?.isPassing) finish();
       };
       const timer = setTimeout(finish, START_WAIT_MS);
       ring.ui.on('change', check);
