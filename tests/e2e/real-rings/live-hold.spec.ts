@@ -232,7 +232,6 @@ const ENDINGS: Record<string, (live: Live) => Promise<unknown>> = {
   'the stress test': async (live) => {
     const { page } = live;
     await live.useTool('Stress test');
-    await page.locator('.views summary').click();
     await page.getByRole('button', { name: /^Whiteboard/ }).click();
   },
   'following gossip': async (live) => {
