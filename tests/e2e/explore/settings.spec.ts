@@ -31,6 +31,7 @@ test('by keyboard a ring of five nodes with N 2 is started from the settings', a
   await expect(panel(page)).toHaveCount(0);
   await expect(opener(page)).toBeFocused();
   await expect(page.locator('.board-controls')).toContainText('N 2');
+  await expect(page.locator('.board-quorum [aria-pressed=true]')).toHaveText(['2', '2']);
   await expect(page.getByRole('group', { name: /^Ring of 5 nodes/ })).toBeVisible();
   // What was done in the ring before is not done again.
   await expect(ring.node('A')).toHaveAccessibleName(/, up,/);
@@ -54,6 +55,7 @@ test('what the engine refuses is said at the field, and the ring goes on as it w
   await page.keyboard.press('Escape');
   await expect(panel(page)).toHaveCount(0);
   await expect(page.locator('.board-controls')).toContainText('N 3');
+  await expect(page.locator('.board-quorum [aria-pressed=true]')).toHaveText(['2', '2']);
 });
 
 test('the design comes first, and a refusal opens the fold of queues and disks', async ({

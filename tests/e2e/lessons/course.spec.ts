@@ -141,6 +141,7 @@ test('a teacher finds homework and the lecture without unfolding or scrolling', 
 }) => {
   await page.setViewportSize({ width: 1280, height: 720 });
   await page.goto('/?scenarios');
+  await expect(page.locator('.menu nav [aria-current=page]')).toHaveText('Course');
   await button(page, /^Course:/).click();
   await expect(page.locator('.menu nav [aria-current=page]')).toHaveText('Course');
   await expect(page.locator('.ways-in h3')).toHaveText(['Read', 'Study', 'Teach']);

@@ -2,7 +2,7 @@
 
 import { expect, test } from '@playwright/test';
 import { violations } from '../support/accessible';
-import { SLOW } from '../support/live';
+import { Live, SLOW } from '../support/live';
 import { LiveShop } from '../support/live-shop';
 import { Machine } from '../support/nodes';
 
@@ -233,6 +233,13 @@ test('it works with a clicker, by ear and on a phone, and each ring keeps its ad
     await expect(part).toBeInViewport({ ratio: 0.99 });
   }
   expect(await violations(page)).toEqual([]);
+  await page.getByRole('link', { name: 'Whiteboard' }).click();
+  await page.getByRole('tab', { name: 'Ring', exact: true }).click();
+  await page.getByRole('link', { name: 'Real nodes' }).click();
+  await expect(new Live(page).main).toHaveText('Add milk', SLOW);
+  await expect(shop.nodes).toHaveCount(6);
+  await page.getByRole('link', { name: 'Shop', exact: true }).click();
+  await expect(shop.nodes).toHaveCount(12, SLOW);
   await page.getByRole('link', { name: 'Simulated' }).click();
   await page.getByRole('link', { name: 'Real nodes' }).click();
   await expect(shop.nodes).toHaveCount(12, SLOW);

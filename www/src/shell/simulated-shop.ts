@@ -12,7 +12,7 @@ import type { Stories } from '../state/shop/stories';
 import { compareDesigns } from '../state/shop-runs';
 import { KeyForm } from '../ui/key-form/key-form';
 import { withDiscs } from '../ui/node-tag';
-import { ringLink } from '../ui/places';
+import { engineLink } from '../ui/places';
 import { gossipOffer } from '../ui/shop/offers';
 import type { ShopLinks, ShopPage } from '../ui/shop/shop-page';
 
@@ -68,7 +68,7 @@ export function simulatedShop(
     ...simulatedLinks(app),
     // A class and an embedded shop must stay in the simulator.
     realShop: () =>
-      ui.isWhole && !ui.room ? ringLink(host, 'shop', 'real', 'Shop on real nodes', 'btn') : null,
+      ui.isWhole && !ui.room ? engineLink(host, 'shop', 'real', 'Shop on real nodes', 'btn') : null,
     isWatching: () => Boolean(ui.room?.title),
     isOnlyRush: () => ui.excerpt !== null,
     changed: () => ui.changed(),

@@ -56,7 +56,7 @@ export class SimulatedWhiteboard {
     this.#changed();
   }
 
-  /** Whether a guide or a class leads the visitor. Only the page's usual ring draws its marks. */
+  /** Whether a guide or a class leads the visitor. `BoardFigure` cannot draw a guide's marks. */
   get #isGuided(): boolean {
     const { guide, ui } = this.parts.app;
     return guide.isOpen || Boolean(ui.room?.title);

@@ -2,7 +2,7 @@
 
 import { html, type TemplateResult } from 'lit';
 import type { Engine, RingPlace } from '../state/engines';
-import { ringLink } from './places';
+import { engineLink } from './places';
 
 const ENGINES = { simulated: 'Simulated', real: 'Real nodes' };
 
@@ -10,7 +10,7 @@ export function engineSwitch(host: HTMLElement, place: RingPlace, shown: Engine)
   const choices = (Object.keys(ENGINES) as Engine[]).map((engine) =>
     engine === shown
       ? html`<b aria-current="true">${ENGINES[engine]}</b>`
-      : ringLink(host, place, engine, ENGINES[engine]),
+      : engineLink(host, place, engine, ENGINES[engine]),
   );
   return html`<span class="engine-switch" role="group" aria-label="Engine">${choices}</span>`;
 }

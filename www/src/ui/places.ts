@@ -18,12 +18,14 @@ const TITLES = {
   shop: 'Many nodes in three data centres, under the load of shoppers',
 };
 
-export function ringLink(
+/** Returns a link to a place on one engine. Following it makes that the place's engine. */
+export function engineLink(
   host: HTMLElement,
   place: RingPlace,
   engine: Engine,
   label: string,
   look = '',
+  title?: string,
 ): TemplateResult {
   const [query, fragment = ''] = addressOf(place, engine);
   const address = placeAddress(query, host) + fragment;
@@ -31,7 +33,7 @@ export function ringLink(
     rememberEngine(place, engine);
     handOver(address);
   };
-  return html`<a class=${look} href=${address} title=${label === NAMES[place] ? TITLES[place] : nothing}
+  return html`<a class=${look} href=${address} title=${title ?? nothing}
     @click=${leave}>${label}</a>`;
 }
 
@@ -43,7 +45,7 @@ export function placeLinks(host: HTMLElement, shown: PlaceName, openers: Openers
     if (!open) {
       return place === 'course'
         ? placeLink(host, place, name, look)
-        : ringLink(host, place, engineOf(place), name, look);
+        : engineLink(host, place, engineOf(place), name, look, TITLES[place]);
     }
     const isCourse = place === 'course';
     return html`<button class=${look} title=${TITLES[place]} aria-current=${place === shown ? 'page' : nothing}

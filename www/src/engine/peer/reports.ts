@@ -403,7 +403,7 @@ function hasNews(before: Report | null, report: Report | null): boolean {
   return Boolean(report?.node?.events_ms.length) || stateOf(before) !== stateOf(report);
 }
 
-/** JSON omits them, so it makes no difference whether a report has them. */
+/** `JSON.stringify` omits undefined fields, so a report that loses one of these has no news. */
 const VOLATILE_HOST = { sent: undefined, gossip: undefined, journalBytes: undefined };
 const VOLATILE = { now_ms: 0, next_event: 0, observation: '', events_ms: [], view: null };
 

@@ -258,7 +258,7 @@ export class Writing {
     if (!this.#hasLeft || hasActs) app.past.leave();
     this.#hasLeft = true;
     const at_ms = isStarter ? 0 : Math.min(app.run.frame.now, Number(until_ms));
-    // An edited whiteboard stays the whiteboard, until it gets a later script or another purpose.
+    // An edited whiteboard stays free play, unless it gets a guide, another duration or a later script.
     const staysFree =
       isWhiteboard(app) &&
       !source.guide &&

@@ -16,7 +16,7 @@ import { isMoving } from '../../state/ways';
 import { mainButton } from '../../ui/main-button';
 import { ARTICLE, ARTICLE_TITLE, hasManual } from '../../ui/manual';
 import { withDiscs } from '../../ui/node-tag';
-import { ringLink } from '../../ui/places';
+import { engineLink } from '../../ui/places';
 import { LookAhead } from './look-ahead';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'guide' | 'past'>;
@@ -202,7 +202,7 @@ export class FirstMinute {
   #places(): TemplateResult {
     const { ui } = this.app;
     const hasRealNodes = ui.isWhole && !ui.room;
-    return html`${hasRealNodes ? ringLink(this.host, 'whiteboard', 'real', 'Try it on real nodes', 'link') : nothing}
+    return html`${hasRealNodes ? engineLink(this.host, 'whiteboard', 'real', 'Try it on real nodes', 'link') : nothing}
       <button class="link" @click=${ui.link(TO_SHOP)}>Visit a busy shop</button>
       ${hasManual(ui) ? html`<a class="link to-article" href=${ARTICLE}>${ARTICLE_TITLE}</a>` : nothing}`;
   }
