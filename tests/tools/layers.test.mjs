@@ -137,3 +137,16 @@ test('no screen imports an engine, or asks which one it has', () => {
   ])
     assert.ok(engineUseIn(planted), planted);
 });
+
+test('no feature asks which mode or layout is open', () => {
+  const asks = /\bisLearn\b|\bcanLearn\b|\bui\.(place\.)?layout\b|\bmodes\.active\b/;
+  const files = readdirSync(inRoot('www/src'), { recursive: true })
+    .map((path) => path.replaceAll('\\', '/'))
+    .filter((path) => /^(features|ui|ports)\/.*(?<!\.test)\.ts$/.test(path));
+  assert.ok(files.length > 300);
+  assert.deepEqual(
+    files.filter((path) => asks.test(readFileSync(inRoot(`www/src/${path}`), 'utf8'))),
+    [],
+  );
+  assert.match(readFileSync(inRoot('www/src/shell/learn.ts'), 'utf8'), asks);
+});

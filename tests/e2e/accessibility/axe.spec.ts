@@ -49,6 +49,7 @@ for (const width of [1440, 900, 390]) {
     expect(await violations(page), 'opened').toEqual([]);
     // What takes the place of one of them.
     await page.keyboard.press('Escape');
+    await ring.show('Stores');
     await ring.button('Add a node…').press('Enter');
     await ring.button('Share').press('Enter');
     await expect(page.getByRole('textbox', { name: 'link to this moment' })).toBeVisible();

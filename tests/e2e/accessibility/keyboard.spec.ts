@@ -1,8 +1,13 @@
 /** What a hand on the keyboard can do, and what a screen reader is told. */
 
-import { expect, type Locator } from '@playwright/test';
+import { expect, type Locator, type Page } from '@playwright/test';
 import { test } from '../support/light';
 import { Playground } from '../support/page';
+
+const side = (page: Page, name: string) =>
+  page
+    .getByRole('form', { name: 'Partition the network' })
+    .getByRole('button', { name, exact: true });
 
 test('the ring is one Tab stop, arrows walk round it, K kills and restarts', async ({ page }) => {
   const ring = await Playground.open(page);
@@ -58,8 +63,8 @@ test('no letter acts while somebody types', async ({ page }) => {
 test('a cut is chosen without a pointer, one way if wished', async ({ page }) => {
   const ring = await Playground.openRunning(page);
   await ring.button('Partition…').press('Enter');
-  await ring.button('Side of node B').press('Enter');
-  await page.getByLabel(/One-way/).press('Space');
+  await side(page, 'B').press('Enter');
+  await page.getByLabel('One way').press('Space');
   await ring.button('Partition').press('Enter');
   await expect(ring.sentence).toContainText('drops all messages from B to A, C, D, E and F');
   await ring.button('Heal all').press('Enter');
@@ -102,7 +107,7 @@ test('Tab reaches the speed, and all that makes and merges siblings', async ({ p
   await expect(speed).toHaveAttribute('aria-valuetext', /100 ms/);
 
   await tabTo(ring.button('Partition…'), 'Enter');
-  for (const name of 'ABC') await tabTo(ring.button(`Side of node ${name}`), 'Space');
+  for (const name of 'ABC') await tabTo(side(page, name), 'Space');
   await tabTo(ring.button('Partition'), 'Enter');
   for (const [client, via, value] of [
     ['Ann', 'B', 'jam'],

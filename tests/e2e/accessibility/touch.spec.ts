@@ -41,10 +41,10 @@ async function everywhere(page: Page, least: number): Promise<void> {
   await ring.button('Partition…').click();
   expect(await smallerThan(page, least), 'with the cut').toEqual([]);
   await ring.button('Cancel').click();
+  await ring.show('Stores');
   await ring.button('Load…').click();
   expect(await smallerThan(page, least), 'with a load').toEqual([]);
   await ring.button('Cancel').click();
-  await ring.show('Stores');
   await page.getByText('More faults').click();
   expect(await smallerThan(page, least), 'with the rarer faults').toEqual([]);
   await page.getByRole('button', { name: /^Scenario: / }).click();

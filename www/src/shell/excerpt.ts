@@ -6,9 +6,11 @@ import { Cart } from '../narrator/cart';
 import { firstMinuteOf } from '../narrator/tour';
 import type { App } from '../state/app';
 import { FIRST_MINUTE } from '../state/content/scenarios';
-import { isFirstMinute } from '../state/layout';
+import { isFirstMinute, isLearn } from '../state/layout';
+import { ALL_OFFERS } from '../state/offers';
 import { compareUnderPartition, openShop } from '../state/shop-runs';
 import type { Mode } from '../ui/mode';
+import { learnOffers } from './learn';
 import type { Parts } from './parts';
 
 /** By this time, the first write has reached all its replicas. */
@@ -58,6 +60,7 @@ export function excerptMode({ app, explorer, firstMinute, time }: Parts): Mode {
       return app.ui.excerpt !== null;
     },
     isNarrated: true,
+    offers: () => (isLearn(app) ? learnOffers(app) : ALL_OFFERS),
     screen: () => ({ look: 'learn excerpt', controls }),
   };
 }

@@ -3,7 +3,9 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { guidePanel, lineBelowRing, taskButtons, taskControls } from '../features/lessons/panel';
 import { RING_TOOLS } from '../features/ring/tools';
-import { hasControls, isFirstMinute, isLearn } from '../state/layout';
+import type { App } from '../state/app';
+import { isFirstMinute, isLearn } from '../state/layout';
+import type { Offers } from '../state/offers';
 import { duration } from '../state/text';
 import { isAnimated, pressNext } from '../state/ways';
 import type { Mode } from '../ui/mode';
@@ -13,6 +15,16 @@ import type { Parts } from './parts';
 
 /** Shorter jumps in time are not worth a mention. */
 const NOTABLE_SKIP_MS = 1000;
+
+/** A lesson has controls only on the first screen of a task. */
+export function learnOffers(app: Pick<App, 'run' | 'ui' | 'guide'>): Offers {
+  const { isLesson, step, screen, detour } = app.guide;
+  const plain = { detail: false, inspector: false, timeline: false };
+  if (isFirstMinute(app) && !isLesson) return { ...plain, leader: 'tour', controls: false };
+  if (!isLesson) return { ...plain, controls: app.ui.areControlsOpen };
+  const isTask = step?.do !== undefined && screen === 0 && !detour;
+  return { ...plain, leader: 'lesson', controls: isTask };
+}
 
 export function learnMode(parts: Parts): Mode {
   const { app, firstMinute, host } = parts;
@@ -32,6 +44,7 @@ export function learnMode(parts: Parts): Mode {
     get isNarrated() {
       return isFirstMinute(app);
     },
+    offers: () => learnOffers(app),
     clicker: () => ({
       next: isFirstMinute(app) ? firstMinute.next : () => app.ui.guard(pressNext(app)),
     }),
@@ -75,7 +88,7 @@ function learnFooter(parts: Parts): TemplateResult | typeof nothing {
 
 function controls(parts: Parts): TemplateResult | typeof nothing {
   const { guide } = parts.app;
-  if (!hasControls(parts.app)) return nothing;
+  if (!parts.app.ui.offers().controls) return nothing;
   const own = taskControls(parts.app);
   if (own) return own;
   return html`<div class="controls">${parts.modes.whiteboard.requestForm()}

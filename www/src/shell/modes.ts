@@ -1,6 +1,7 @@
 /** The page's modes, in order of precedence. A new mode is a folder in features/ and a row here. */
 
 import { ShopMode } from '../features/shop/mode';
+import { ALL_OFFERS } from '../state/offers';
 import type { Mode, Overlay, Screen, Widgets } from '../ui/mode';
 import { excerptMode } from './excerpt';
 import { learnMode } from './learn';
@@ -19,6 +20,7 @@ export class Modes {
       learnMode(parts),
       new ShopMode(app, host, () => explorer.shopPanels()),
     ];
+    app.ui.offers = () => this.active.offers?.() ?? ALL_OFFERS;
   }
 
   get active(): Mode {

@@ -7,9 +7,8 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { startsClients } from '../engine/actions';
 import type { OpView } from '../engine/types';
 import { checksBox } from '../features/checks/checks';
-import { RING_TOOLS } from '../features/ring/tools';
 import { Board } from '../features/whiteboard/board';
-import { controlsWith, ringControls } from '../features/whiteboard/controls';
+import { ringControls } from '../features/whiteboard/controls';
 import { BoardFigure } from '../features/whiteboard/figure';
 import { insidePanel } from '../features/whiteboard/inside';
 import { BoardScreen, styles } from '../features/whiteboard/screen';
@@ -21,7 +20,7 @@ import { isWhiteboard } from '../state/layout';
 import { pressNext } from '../state/ways';
 import { originOf } from '../state/whiteboard-origin';
 import { adopt } from '../ui/adopt';
-import type { Screen, Widgets } from '../ui/mode';
+import type { Screen, Tool, Widgets } from '../ui/mode';
 import { withDiscs } from '../ui/node-tag';
 import { hasNumbers } from '../ui/ring/numbers';
 import { givenTurns } from '../ui/ring/turns';
@@ -62,27 +61,29 @@ export class SimulatedWhiteboard {
     return guide.isOpen || Boolean(ui.room?.title);
   }
 
-  /** A task and a participant of a class have one card in place of two, and the toolbar. */
+  /** A task and a participant of a class have one card in place of two. */
   get #hasOneCard(): boolean {
     const { guide, ui } = this.parts.app;
     return Boolean(ui.room?.title) || (guide.isOpen && guide.steps.some((step) => step.do));
   }
 
-  /** Any other ring needs the drawing and the toolbar for many tokens, nodes or keys. */
+  /** Any other ring needs the drawing for many tokens, nodes or keys. */
   get #isPlain(): boolean {
     const { app } = this.parts;
     const ring = app.run.snap?.ring;
     if (this.#hasOneCard) return false;
     if (!ring) return isWhiteboard(app);
     const isLarge = ring.nodes.length > SMALL_RING || app.run.actions.some(startsClients);
-    // On a ring with numbers, a newcomer needs a position, which only the toolbar's form takes.
     const isPlain = givenTurns(ring) !== null && !hasNumbers(ring, app.run.labels);
     return !isLarge && (isWhiteboard(app) || originOf(app) !== undefined || isPlain);
   }
 
+  get #showsRing(): boolean {
+    return ['', 'ring'].includes(this.parts.app.ui.view);
+  }
+
   get #hasOwnRing(): boolean {
-    const isRing = ['', 'ring'].includes(this.parts.app.ui.view);
-    return this.isShown() && isRing && !this.#isGuided && this.#isPlain;
+    return this.isShown() && this.#showsRing && !this.#isGuided && this.#isPlain;
   }
 
   #changed = (): void => {
@@ -179,13 +180,14 @@ export class SimulatedWhiteboard {
       : widgets.sentence();
   }
 
-  /** With many tokens, a join and a partition have more choices than the whiteboard's buttons. */
+  /** Free play ends a fault beside its caption, and only single messages need the legend. */
   #controls(widgets: Widgets): unknown {
-    const board = this.#board;
+    const { app } = this.parts;
     if (widgets.taskControls()) return nothing;
-    if (!this.#isPlain) return controlsWith(board, widgets.tools([...RING_TOOLS, 'legend']));
-    const hasGlyphs = this.parts.app.ui.view === 'messages';
-    return html`${ringControls(board)} ${hasGlyphs ? widgets.tools(['legend']) : nothing}`;
+    const hasGlyphs = app.ui.view === 'messages' || (this.#showsRing && !this.#hasOwnRing);
+    const tools: Tool[] = isWhiteboard(app) ? [] : ['heal'];
+    if (hasGlyphs) tools.push('legend');
+    return ringControls(this.#board, tools.length > 0 ? widgets.tools(tools) : nothing);
   }
 
   /** The table and the open node would answer a lesson's question. */
@@ -201,10 +203,9 @@ export class SimulatedWhiteboard {
       if (!this.#hasInspector) ui.select({});
       ui.changed();
     };
-    const details = () => html`<div class="board-inspector">
+    const details = () => html`<div class="board-inspector">${widgets.tools(['add', 'load'])}
       ${guide.isLesson ? nothing : widgets.health({ isCompact: true })} ${widgets.inspector()}
-      ${guide.isLesson ? nothing : checksBox(app)}
-      ${this.#isPlain ? widgets.tools(['load']) : nothing}</div>`;
+      ${guide.isLesson ? nothing : checksBox(app)}</div>`;
     return html`${widgets.viewDetails()} ${isAsked || board.keys.length === 0 ? nothing : storesTable(board)}
       ${isAsked || this.#hasInspector ? nothing : insidePanel(board)}
       <div class="board-tools board-fold">

@@ -48,4 +48,4 @@ export function widgetsOf(parts: Parts, preferences: Settings, drawer: Drawer): 
 }
 
 const section = (title: string, body: unknown): TemplateResult =>
-  html`<section class="more"><h3>${title}</h3>${body}</section>`;
+  html`<section class="more"><h2>${title}</h2>${body}</section>`;

@@ -22,11 +22,3 @@ export const isFirstMinute = ({ run }: { run: Pick<App['run'], 'subject'> }): bo
 /** Whether the whiteboard is on the screen, with a run that has no later script. */
 export const isWhiteboard = ({ run, ui: { place } }: Pick<App, 'run' | 'ui'>): boolean =>
   run.subject.kind === 'whiteboard' && place.subject.kind === 'whiteboard';
-
-/** Whether the request form and the network tools are shown. */
-export function hasControls(app: Deps): boolean {
-  if (!isLearn(app)) return true;
-  const { isLesson, step, screen, detour } = app.guide;
-  if (isLesson) return step?.do !== undefined && screen === 0 && !detour;
-  return !isFirstMinute(app) && app.ui.areControlsOpen;
-}

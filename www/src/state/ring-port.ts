@@ -89,8 +89,9 @@ export interface NodeHost {
   unlisted?: number;
 }
 
-/** What only some shops can do. */
+/** What only some rings can do. */
 export interface Abilities {
+  cutOneWay?: boolean;
   setTraffic?: boolean;
   /** Whether a node can come back without the page's help. */
   returnUnaided?: boolean;

@@ -6,6 +6,7 @@ import type { Classroom } from './classroom';
 import { OWN } from './content/subject';
 import type { Detection } from './detection';
 import { Emitter } from './emitter';
+import { ALL_OFFERS, type Offers } from './offers';
 import type { Destination, LayoutName, Place } from './place';
 import { NOTHING, type Selection } from './selection';
 import type { RecoveryPlayer } from './shop/recovery';
@@ -110,6 +111,8 @@ export class UiState extends Emitter<UiEvent> {
   #place: Place = { subject: OWN, layout: 'explore', view: '', draft: null, page: null };
   /** Leaves the current place and enters another. The shell's router provides it. */
   go: (to: Destination) => Promise<void> = () => Promise.reject(new Error('There is no router.'));
+  /** Returns what the active mode offers. The shell provides it. */
+  offers: () => Offers = () => ALL_OFFERS;
   /** The layout that the address or the embedding page names. Guides open in it. */
   chosenLayout: LayoutName = 'explore';
   /** Whether Learn shows the request form outside a lesson. */
@@ -169,7 +172,7 @@ export class UiState extends Emitter<UiEvent> {
     return this.#place;
   }
 
-  /** A class and a lecture override it: `isLearn` tells which layout is in effect. */
+  /** A class and a lecture override it, so a feature reads `offers` instead. */
   get layout(): LayoutName {
     return this.#place.layout;
   }

@@ -3,6 +3,7 @@
 import { html, type TemplateResult } from 'lit';
 import type { RingPlace } from '../state/engines';
 import type { KeyHandler } from '../state/keys';
+import type { Offers } from '../state/offers';
 
 /** Renders a part of the page. It is called only if the part is shown. */
 export type Region = () => unknown;
@@ -44,6 +45,8 @@ export interface Mode extends KeyHandler {
   readonly isActive: boolean;
   /** The default is the course. */
   readonly place?: RingPlace;
+  /** The default is `ALL_OFFERS`. */
+  offers?(): Offers;
   /** Whether it tells screen readers what happens, so that they need not hear every event. */
   readonly isNarrated?: boolean;
   /** The id of the tab that a newly opened run shows. */

@@ -113,7 +113,7 @@ class Charts implements View {
     const slices = [now, this.#earlier].flatMap((run) => run?.series.slices ?? []);
     const all = slices.flatMap(({ reads, writes }) => [reads, writes]);
     const values = all.flatMap((one) => LINES.flatMap(({ of }) => of(one) ?? []));
-    return scaleOf(this.#app.ui.layout === 'learn' ? [...LESSON_SPAN, ...values] : values);
+    return scaleOf(this.#app.ui.offers().detail ? values : [...LESSON_SPAN, ...values]);
   }
 
   #chart(now: Latency | null, kind: Kind): TemplateResult {

@@ -9,7 +9,7 @@ import { firstMinuteOf } from '../../narrator/tour';
 import type { App } from '../../state/app';
 import { tied } from '../../state/content/format';
 import { CART } from '../../state/content/scenarios';
-import { isFirstMinute, isLearn } from '../../state/layout';
+import { isFirstMinute } from '../../state/layout';
 import { TO_SHOP, toLesson } from '../../state/place';
 import { notLoaded } from '../../state/text';
 import { isMoving } from '../../state/ways';
@@ -44,13 +44,13 @@ export class FirstMinute {
     private readonly host: HTMLElement,
   ) {
     const { ui, playback } = app;
-    // Explore has its own controls for time, so a kill there starts no passage.
-    const issuer = () => (isLearn(app) ? app.actions.issuer : 'script');
+    // Beside controls for time, a kill starts no passage.
+    const issuer = () => (ui.offers().timeline ? 'script' : app.actions.issuer);
     this.#ahead = new LookAhead(app, issuer, () => {
       if (this.#start === 'on-outlook') this.#play();
     });
     ui.detection = () =>
-      isFirstMinute(app) && isLearn(app) ? this.#ahead.loaded?.outlook.detection : undefined;
+      ui.offers().leader === 'tour' ? this.#ahead.loaded?.outlook.detection : undefined;
     playback.on('pause', () => {
       this.#start = 'on-press';
     });
@@ -69,7 +69,7 @@ export class FirstMinute {
       ui.changed();
     });
     ui.on('change', () => {
-      if (isFirstMinute(app) && isLearn(app) && ui.selection.key !== CART) {
+      if (ui.offers().leader === 'tour' && ui.selection.key !== CART) {
         ui.select({ tab: 'key', key: CART });
       }
     });

@@ -7,7 +7,6 @@ import { repeat } from 'lit/directives/repeat.js';
 import type { History } from '../../engine/types';
 import type { App } from '../../state/app';
 import { BY_NUMBER, CartChoice } from '../../state/cart-choice';
-import { isLearn } from '../../state/layout';
 import { isShop } from '../../state/shop/scenario';
 import { figure } from '../../state/text';
 import { cartBarStyles, withCartBar } from '../../ui/shop/cart-bar';
@@ -91,10 +90,10 @@ class HistoryView implements View {
 
   /** The key, as a menu if there are others. A lesson chooses the key itself. */
   #menu(shown: string): TemplateResult | typeof nothing {
-    const { ui, guide, run } = this.app;
+    const { ui, run } = this.app;
     if (isShop(run)) return nothing;
     const keys = [...new Set([shown, ...this.#keys])].sort(BY_NUMBER);
-    if (keys.length === 1 || (guide.isLesson && isLearn(this.app))) {
+    if (keys.length === 1 || ui.offers().leader === 'lesson') {
       return html`<span>Key <code>${run.keyName(shown)}</code></span>`;
     }
     const choose = ({ target }: Event) => ui.select({ key: (target as HTMLSelectElement).value });
@@ -125,7 +124,10 @@ class HistoryView implements View {
     const shared = ui.room?.step;
     // It would answer the question.
     if (guide.phase === 'asked' || (shared?.question && !shared.explanation)) return false;
-    return !(guide.isLesson && isLearn(this.app)) || /lineariz/i.test(JSON.stringify(guide.steps));
+    return (
+      !(guide.isLesson && !this.app.ui.offers().detail) ||
+      /lineariz/i.test(JSON.stringify(guide.steps))
+    );
   }
 
   #heading(history: History): TemplateResult {

@@ -8,7 +8,6 @@ import type { TreeLevel, TreeSide, Trees, Version } from '../../engine/types';
 import type { App } from '../../state/app';
 import { CartChoice } from '../../state/cart-choice';
 import type { Step } from '../../state/content/format';
-import { isLearn } from '../../state/layout';
 import { bytes, count, figure } from '../../state/text';
 import { valued } from '../../ui/cards';
 import { nodeTag } from '../../ui/node-tag';
@@ -128,7 +127,7 @@ class Merkle implements View {
       ${shown.map((level, i) => this.#level(level, i, levels[i - 1]))}
       ${isWhole && keys.length ? this.#keys(trees) : nothing}
       <p class="verdict" data-announce>${isWhole ? verdict(trees) : nothing}</p>
-      ${this.#step && isLearn(this.#app) ? nothing : buttons}</div>`;
+      ${this.#step && this.#app.ui.offers().leader ? nothing : buttons}</div>`;
   }
 
   async #next(): Promise<void> {

@@ -2,7 +2,6 @@
 
 import { html, type TemplateResult } from 'lit';
 import type { App } from '../../state/app';
-import { isLearn } from '../../state/layout';
 import type { ControllingView, NodeAction, View } from '../../ui/view';
 import { Attempt } from './attempt';
 import { PUZZLES, type Puzzle, puzzleOf } from './catalogue';
@@ -80,8 +79,8 @@ export class Puzzles implements ControllingView {
   }
 
   rendered(): void {
-    // Explore shows the same run with its own controls.
-    if (!isLearn(this.app)) {
+    // The whiteboard shows the same run with its own controls.
+    if (this.app.ui.offers().inspector) {
       this.app.ui.showView('');
       return;
     }

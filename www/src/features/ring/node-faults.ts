@@ -2,7 +2,6 @@
 
 import type { App } from '../../state/app';
 import { ALL_FAULTS, FAULTS } from '../../state/faults';
-import { hasControls, isLearn } from '../../state/layout';
 import { faultActions, nodeActions } from '../../ui/ring/node-actions';
 import { gossipOffer } from '../../ui/shop/offers';
 import type { NodeAction } from '../../ui/view';
@@ -12,10 +11,11 @@ type Deps = Pick<App, 'run' | 'ui' | 'session' | 'actions' | 'guide'>;
 const WHAT_IF = 'What if? A fault here changes only the story.';
 
 export function nodeFaults(app: Deps, node: string): NodeAction[] {
-  const { run, ui, actions, guide } = app;
+  const { run, ui, actions } = app;
+  const { leader, controls, inspector } = ui.offers();
   // A task offers only what it may need. Outside it, any fault is a detour.
-  const isLesson = isLearn(app) && guide.isLesson;
-  const lessonFaults = hasControls(app) ? [FAULTS.kill] : [FAULTS.kill, FAULTS.erase, FAULTS.cut];
+  const isLesson = leader === 'lesson';
+  const lessonFaults = controls ? [FAULTS.kill] : [FAULTS.kill, FAULTS.erase, FAULTS.cut];
   const faults = isLesson ? lessonFaults : ALL_FAULTS;
   // The first load has no room for the whole port.
   const port = { run, faults, act: actions.actAtOnce.bind(actions) };
@@ -29,8 +29,8 @@ export function nodeFaults(app: Deps, node: string): NodeAction[] {
   };
   const isInspected = ui.selection.tab === 'node' && ui.selection.node === index;
   return nodeActions(port, node, {
-    isRemovable: !isLesson || hasControls(app),
-    followGossip: !isLearn(app) && gossipOffer(app, { about: node })[0]?.act,
-    inspect: !isLearn(app) && !isInspected && { label: 'Details', act },
+    isRemovable: !isLesson || controls,
+    followGossip: inspector && gossipOffer(app, { about: node })[0]?.act,
+    inspect: inspector && !isInspected && { label: 'Details', act },
   });
 }

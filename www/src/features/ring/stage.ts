@@ -2,11 +2,11 @@
 
 import { html, nothing, svg, type TemplateResult } from 'lit';
 import { ref } from 'lit/directives/ref.js';
-import { isBackground, isRestoring, LOST_KIND } from '../../engine/frame';
+import { isBackground, isGossip, isRestoring, LOST_KIND } from '../../engine/frame';
 import type { Question, Snapshot } from '../../engine/protocol';
 import type { Belief } from '../../engine/types';
 import type { App } from '../../state/app';
-import { hasControls, isFirstMinute, isLearn } from '../../state/layout';
+import { showsGossip } from '../../state/gossip-switch';
 import { lessonLook } from '../../state/lesson-look';
 import { isFirst, toTry } from '../../state/prompt';
 import { figure } from '../../state/text';
@@ -42,6 +42,8 @@ const BACKGROUND = [...GLYPHS.keys()].filter(isBackground);
 
 /** A what-if waits for anti-entropy, so it shows the records that this sends. */
 const CHATTER = BACKGROUND.filter((kind) => !GLYPHS[kind]?.name.endsWith('records'));
+
+const GOSSIP = [...GLYPHS.keys()].filter(isGossip);
 
 const ALL_KINDS = [LOST_KIND, ...GLYPHS.keys()];
 /** At real time the overview draws only the messages that restore a replica. */
@@ -83,7 +85,7 @@ export class Stage extends RingFigure implements View {
 
   protected override get isPlain(): boolean {
     const isLesson = this.#app.ui.room?.step !== undefined || this.#app.ui.spotlight !== null;
-    return this.isOverview || (!this.#isBare && (isLesson || isLearn(this.#app)));
+    return this.isOverview || (!this.#isBare && (isLesson || !this.#app.ui.offers().detail));
   }
 
   protected override get labelling(): Labelling {
@@ -130,7 +132,7 @@ export class Stage extends RingFigure implements View {
       geometry.plain &&
       guide.isLesson &&
       (guide.detour ? !guide.detour.isRunning : guide.phase === 'over');
-    const quiet = guide.detour || isFirstMinute(this.#app) ? CHATTER : BACKGROUND;
+    const quiet = guide.detour || ui.offers().leader === 'tour' ? CHATTER : BACKGROUND;
     const plainlyHidden = snap.key || showsSpread ? quiet : [];
     if (this.isOverview) {
       const { spotlight } = ui;
@@ -145,7 +147,7 @@ export class Stage extends RingFigure implements View {
       // A bare ring has no hero, and so no words in its middle.
       acted: run.acted && !this.#isBare && !showsSpread && !isStepOver,
       chosen: ui.selection.message,
-      hidden: geometry.plain ? plainlyHidden : [...ui.hidden],
+      hidden: geometry.plain ? plainlyHidden : [...ui.hidden, ...(showsGossip(ui) ? [] : GOSSIP)],
       // Where such a message goes would answer a step's question.
       hidesDeparting: lessonLook(this.#app) !== undefined,
       flowsFrom: this.#crowd.from,
@@ -205,7 +207,7 @@ export class Stage extends RingFigure implements View {
     const target = event.target as Element;
     if (event.button !== 0 || !target.closest('svg.ring') || target.closest('[role=button]'))
       return;
-    if (!hasControls(this.#app)) return;
+    if (!this.#app.ui.offers().controls) return;
     const a = this.point(event);
     this.#drag = { a, b: a };
     this.view.value?.setPointerCapture(event.pointerId);
@@ -261,7 +263,7 @@ export class Stage extends RingFigure implements View {
       return;
     }
     // A change of layout can hide the form that asks for nodes.
-    const form = this.host.shadowRoot?.querySelector('.cutter .sides');
+    const form = this.host.shadowRoot?.querySelector('form .sides');
     if (!form?.getClientRects().length) this.#app.ui.picked = null;
     if (node !== undefined && this.#app.ui.picked) {
       togglePicked(this.#app, Number(node));

@@ -4,7 +4,6 @@ import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import { screensOf } from '../../state/content/screens';
 import { hasOwnCommands } from '../../state/guide/solution';
-import { isLearn } from '../../state/layout';
 
 type Deps = Pick<App, 'run' | 'ui' | 'guide'>;
 
@@ -20,7 +19,7 @@ export function stepQuery({ run: { subject }, guide }: Deps): string | undefined
 export function isLessonUnchanged(app: Deps): boolean {
   const { run, ui, guide } = app;
   const hasCommands = hasOwnCommands(run.kept, guide);
-  const isOwnView = isLearn(app) && guide.views.includes(ui.view || 'ring');
+  const isOwnView = ui.offers().leader === 'lesson' && guide.views.includes(ui.view || 'ring');
   return isOwnView && !hasCommands && !guide.isFresh && !ui.figure?.isChanged;
 }
 

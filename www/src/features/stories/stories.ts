@@ -6,7 +6,6 @@ import type { About } from '../../engine/types';
 import type { App } from '../../state/app';
 import type { Ending } from '../../state/excursions';
 import { FAULTS } from '../../state/faults';
-import { isLearn } from '../../state/layout';
 import { plainText } from '../../state/node-marks';
 import { scriptUntil } from '../../state/runs';
 import type { Detection, Position, Topic } from '../../state/shop/gossip';
@@ -160,7 +159,7 @@ export class Storyteller implements Stories {
 
   async explain(about: About): Promise<Explanation | null> {
     const { run, ui, guide } = this.app;
-    if (guide.isLesson || isLearn(this.app) || this.isOpen) return null;
+    if (guide.isLesson || !ui.offers().inspector || this.isOpen) return null;
     const moment = momentOf(this.app);
     const story = await this.#find({ is: 'why', about }, new Finder(this.#replayer, moment));
     if (!story) return null;

@@ -10,7 +10,6 @@ import type { Lineage, Version } from '../../engine/types';
 import type { App } from '../../state/app';
 import { CartChoice } from '../../state/cart-choice';
 import { tied } from '../../state/content/format';
-import { isLearn } from '../../state/layout';
 import { lessonLook } from '../../state/lesson-look';
 import { isOfWorkload } from '../../state/request-names';
 import { isShop } from '../../state/shop/scenario';
@@ -193,9 +192,9 @@ class Versions implements View {
       made[i]?.isSuperseded || made.some(({ covers }) => covers.includes(i));
     const inColumn = (column: number) =>
       made.flatMap(({ version }, i) => (cards[i]?.column === column ? version : []));
-    // Learn writes clocks as its lessons do. Elsewhere the text replaces the bars to save room.
+    // A plain graph writes clocks as the lessons do. Elsewhere the text replaces the bars to save room.
     const isCrowded = cards.some(({ column }) => inColumn(column).length > 2);
-    const isLow = isLearn(this.#app) || this.#isNarrow || isCrowded;
+    const isLow = this.#isPlain || this.#isNarrow || isCrowded;
     const size = `--columns:${columns};--height:${height}px`;
     const wide = 100 / columns;
     return html`<div class="graph ${isLow ? 'low' : ''} ${isCrowded ? 'crowded' : ''}"
@@ -219,7 +218,7 @@ class Versions implements View {
     const show = () => this.#app.ui.select({ ...subject, key: this.#key });
     const isCart = isShop(this.#app.run) && typeof version.value === 'string' && version.value;
     const items = isCart ? merged([version]) : wrappingAtCommas(content(version));
-    const value = isCovered && !isLearn(this.#app) ? html`<s>${items}</s>` : items;
+    const value = isCovered && !this.#isPlain ? html`<s>${items}</s>` : items;
     // The highest counters of a dotted clock would suggest an order that does not exist.
     const isDotted = this.#app.run.versioning === 'dotted';
     return html`<button class="card ${isCovered ? 'covered' : 'newest'}" @click=${show}>
@@ -251,9 +250,13 @@ class Versions implements View {
     const route = `via ${via ?? 'no node'}`;
     if (isOfWorkload(op) || isShop(this.#app.run))
       return `Written at ${seconds(at_ms)} s ${route}${ending}`;
-    const isPlain = isLearn(this.#app) || this.#app.ui.room?.step;
+    const isPlain = this.#isPlain || this.#app.ui.room?.step;
     if (isPlain) return `Written ${route}, with ${this.#contextText(context)}${ending}`;
     return `${seconds(at_ms)} s: ${op} ${route}, ${context ? `context of ${context}` : 'no context'}${ending}`;
+  }
+
+  get #isPlain(): boolean {
+    return !this.#app.ui.offers().detail;
   }
 
   /** The clocks that a write's client had seen, from the request that gave it its context. */
@@ -290,7 +293,7 @@ class Versions implements View {
     isLow: boolean,
   ): TemplateResult {
     const text = clockText(version.clock);
-    if (isLearn(this.#app)) return this.#counters(text, dot);
+    if (this.#isPlain) return this.#counters(text, dot);
     if (isLow) return html`<code>[${text.replaceAll(' ', ', ')}]</code>`;
     return html`<span class="clock" role="img" aria-label="clock ${text}"
       >${clockColumns(version, beside)}</span>`;

@@ -35,7 +35,6 @@ interface Choices {
   /** Absent while the ring's own applies. */
   r?: number;
   w?: number;
-  hidesGossip?: boolean;
 }
 
 const FIRST_VALUES: Record<Client, string> = { Ann: 'milk', Bob: 'jam', '': 'milk' };
@@ -125,13 +124,9 @@ export class Board {
     return { r, w };
   }
 
-  get showsGossip(): boolean {
-    return !this.#choices.hidesGossip;
-  }
-
-  /** A ring that could grow without limit stops where its nodes would lose their colours. */
+  /** A ring that could grow without limit stops where its nodes would lose their colours, unless they have none. */
   get canGrow(): boolean {
-    return this.ring.room !== undefined || this.ring.run.frame.nodes < SMALL_RING;
+    return this.ring.room !== undefined || this.ring.run.frame.nodes !== SMALL_RING;
   }
 
   /** A card begins with the selected key, and then keeps its own. */
@@ -228,11 +223,6 @@ export class Board {
   setQuorum(name: 'r' | 'w', size: number): void {
     this.#choices[name] = size;
     this.#tell(quorumSentence(this.quorums));
-  }
-
-  toggleGossip(): void {
-    this.#choices.hidesGossip = this.showsGossip;
-    this.ring.ui.changed();
   }
 
   /** Sends a card's request with the chosen R or W. An error is the card's to show. */

@@ -5,7 +5,7 @@ import { live } from 'lit/directives/live.js';
 import { tied } from '../../state/content/format';
 import type { RingClock, Shape } from '../../state/ring-port';
 import type { Guidance } from '../../ui/board-view';
-import { markIcon } from '../../ui/marks';
+import { gossipSwitch } from '../../ui/gossip-switch';
 import { withDiscs } from '../../ui/node-tag';
 import { SMALL_RING } from '../../ui/tint';
 import type { Board } from './board';
@@ -64,11 +64,15 @@ function partitionForm(board: Board, side: Set<number>): TemplateResult {
   };
   const submit = (event: Event): void => {
     event.preventDefault();
+    const isOneWay = new FormData(event.currentTarget as HTMLFormElement).has('one-way');
     closePartition(board, event);
-    void board.act([{ cut: { from, to } }]);
+    void board.act([{ cut: { from, to, ...(isOneWay && { one_way: true }) } }]);
   };
+  const oneWay = html`<label class="check" title="Drop only the messages that this side sends"
+    ><input type="checkbox" name="one-way" />One way</label>`;
   return html`<form class="board-row" aria-label="Partition the network" @submit=${submit}>
-    <span>One side:</span><span class="seg">${board.members.slice(0, SMALL_RING).map(toggle)}</span>
+    <span>One side:</span><span class="seg sides">${board.members.map(toggle)}</span>
+    ${board.ring.can.cutOneWay ? oneWay : nothing}
     <button class="go" ?disabled=${from.length === 0 || to.length === 0}>Partition</button>
     <button type="button" class="quiet" @click=${(event: Event) => closePartition(board, event)}
       >Cancel</button></form>`;
@@ -85,13 +89,8 @@ function settingsRow(board: Board): TemplateResult {
     ${quorumField(board, 'w', 'Acknowledgements that a write waits for')}</div>`;
 }
 
-/** Puts other buttons in place of the whiteboard's own, above its settings. */
-export function controlsWith(board: Board, buttons: unknown): TemplateResult {
-  return html`<div class="board-controls">${buttons} ${settingsRow(board)}</div>`;
-}
-
 /** The form for a partition takes the place of the settings, so that the ring keeps its size. */
-export function ringControls(board: Board): TemplateResult {
+export function ringControls(board: Board, further: unknown = nothing): TemplateResult {
   const { ui, startOver } = board.ring;
   const isStarting = board.members.length === 0;
   const togglePartition = (): void => {
@@ -103,8 +102,7 @@ export function ringControls(board: Board): TemplateResult {
       <button class="btn" data-once ?disabled=${isStarting} @click=${() => board.addNode()}>Add a node</button>
       <button class="btn board-cut" ?disabled=${isStarting} aria-expanded=${ui.picked !== null}
         @click=${togglePartition}>Partition…</button>
-      <label class="check"><input type="checkbox" .checked=${live(board.showsGossip)}
-        @change=${() => board.toggleGossip()} />Show gossip ${markIcon('gossip')}</label>
+      ${gossipSwitch(ui)} ${further}
       ${startOver ? html`<button class="quiet" data-once @click=${() => ui.guard(startOver())}>Start over</button>` : nothing}
     </div>
     ${ui.picked ? partitionForm(board, ui.picked) : settingsRow(board)}</div>`;

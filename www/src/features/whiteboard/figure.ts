@@ -4,6 +4,7 @@ import { nothing, svg } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { isBackground, isRestoring } from '../../engine/frame';
 import { EXCHANGE_MS } from '../../state/detection';
+import { showsGossip } from '../../state/gossip-switch';
 import type { RingExchange } from '../../state/ring-port';
 import { reused } from '../../state/same';
 import { GLYPHS } from '../../ui/glyphs';
@@ -99,7 +100,7 @@ export class BoardFigure extends RingFigure {
     const names = drawKeyNames(g, keys, boxes);
     return {
       boxes,
-      drawing: svg`<g class="detection">${this.board.showsGossip ? this.#gossip(g) : nothing}
+      drawing: svg`<g class="detection">${showsGossip(this.board.ring.ui) ? this.#gossip(g) : nothing}
         <g class="board-names" aria-hidden="true">${names}</g>${suspicions.map((one) => one.drawing)}</g>`,
     };
   }

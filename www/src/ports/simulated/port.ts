@@ -7,7 +7,7 @@ import type { GossipTrace, KeyView, OpKind, OpView, Ring } from '../../engine/ty
 import type { App } from '../../state/app';
 import { EXCHANGE_MS } from '../../state/detection';
 import { ALL_FAULTS } from '../../state/faults';
-import { isLearn, isWhiteboard } from '../../state/layout';
+import { isWhiteboard } from '../../state/layout';
 import { obstacleTo } from '../../state/obstacles';
 import { isOfWorkload } from '../../state/request-names';
 import type {
@@ -76,6 +76,7 @@ export class SimulatedPort implements RingPort {
     this.clock = new SimulatedClock(app);
     this.gossip = new SimulatedGossip(app);
     this.can = {
+      cutOneWay: true,
       setTraffic: true,
       clock: {
         isPlaying: () => playback.player.playing,
@@ -255,8 +256,8 @@ export class SimulatedPort implements RingPort {
     const command = { [kind]: { ...request, [kind === 'get' ? 'r' : 'w']: quorum } };
     if (isDirect) return this.#finished(await app.actions.command(command));
     const id = await this.#command([command]);
-    // Outside a guide, Learn would leave the request waiting for Play.
-    if (id && !isWhiteboard(app) && isLearn(app) && !app.guide.isOpen) app.playback.play();
+    // Without a timeline or a guide, nothing else would play the request.
+    if (id && !app.ui.offers().timeline && !app.guide.isOpen) app.playback.play();
     return id;
   }
 
