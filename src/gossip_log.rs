@@ -29,6 +29,27 @@ const DELIVERIES_MAX: usize = 32;
 const EXCHANGES_MAX: usize = 16;
 /// The most rows of the table of heartbeats that a report has.
 const ROWS_MAX: usize = 256;
+/// A sample has the exchanges of this last span.
+const SAMPLE_MS: f64 = 2_000.0;
+
+/// What a report has besides the events.
+#[derive(Clone, Copy, PartialEq, Eq)]
+pub(crate) enum Detail {
+    Events,
+    /// The latest rounds of gossip that were answered.
+    Exchanges,
+    /// The table of heartbeats, and all recent exchanges.
+    Tables,
+}
+
+/// An exchange that this node has begun.
+#[derive(Clone, Copy, Debug)]
+struct Begun {
+    at: Instant,
+    with: NodeId,
+    is_greeting: bool,
+    is_answered: bool,
+}
 
 /// Events with their ids, oldest first.
 type Events = VecDeque<(u64, GossipEvent)>;
@@ -49,8 +70,7 @@ pub(crate) struct GossipLog {
     received: Option<(NodeId, NodeId)>,
     /// The latest exchanges, each with the other node.
     calls: VecDeque<(NodeId, GossipCall)>,
-    /// The latest that this node has begun: when, with whom, and whether as a greeting.
-    exchanges: VecDeque<(Instant, NodeId, bool)>,
+    exchanges: VecDeque<Begun>,
     rare_events: Events,
     deliveries: Events,
     watches: VecDeque<Watch>,
@@ -95,12 +115,12 @@ impl GossipLog {
         push_bounded(&mut self.watches, watch, WATCHES_MAX);
     }
 
-    /// Returns the events from an id on, and the tables if they are wanted.
+    /// Returns the events from an id on, with the wanted detail.
     pub fn report(
         &self,
         now: Instant,
         from: u64,
-        has_tables: bool,
+        detail: Detail,
         view: NodeView<'_>,
         config: &Config,
     ) -> GossipReport {
@@ -118,21 +138,27 @@ impl GossipLog {
             age_ms: age.as_ms_f64(),
             is_suspected: view.is_suspected(node),
         });
-        let exchanges = self.exchanges.iter().map(|&(at, to, is_greeting)| GossipExchange {
+        let age_ms = |it: &Begun| now.as_ms_f64() - it.at.as_ms_f64();
+        let is_wanted = |it: &&Begun| match detail {
+            Detail::Events => false,
+            Detail::Exchanges => it.is_answered && !it.is_greeting && age_ms(it) < SAMPLE_MS,
+            Detail::Tables => true,
+        };
+        let exchanges = self.exchanges.iter().filter(is_wanted).map(|it| GossipExchange {
             from: self.node.0,
-            to: to.0,
-            age_ms: now.as_ms_f64() - at.as_ms_f64(),
-            began_ms: at.as_ms_f64(),
-            is_greeting,
+            to: it.with.0,
+            age_ms: age_ms(it),
+            began_ms: it.at.as_ms_f64(),
+            is_greeting: it.is_greeting,
         });
-        let limit = if has_tables { ROWS_MAX } else { 0 };
+        let limit = if detail == Detail::Tables { ROWS_MAX } else { 0 };
         GossipReport {
             rules: rules_of(config),
             heartbeat: known_heartbeat(self.node, view),
             events: events.into_iter().map(|(_, event)| event.clone()).collect(),
             next_event: self.next_id,
             heartbeats: rows.take(limit).collect(),
-            exchanges: exchanges.take(limit).collect(),
+            exchanges: exchanges.collect(),
         }
     }
 
@@ -149,6 +175,10 @@ impl GossipLog {
         }
         let is_reply =
             matches!(message, Message::News { .. } | Message::View { asks: Asks::News, .. });
+        let mut begun = self.exchanges.iter_mut().filter(|_| is_reply);
+        if let Some(exchange) = begun.rfind(|it| it.with == from) {
+            exchange.is_answered = true;
+        }
         self.received = Some((from, if is_reply { self.node } else { from }));
     }
 
@@ -166,11 +196,9 @@ impl GossipLog {
                 Notice::MemberLeft { node } => record(Kind::Leave, node),
                 Notice::Suspects { node, .. } => record(Kind::Suspect, node),
                 Notice::Trusts { node, .. } => record(Kind::Trust, node),
-                Notice::GossipRound { with } => {
-                    push_bounded(&mut self.exchanges, (now, with, false), EXCHANGES_MAX);
-                }
+                Notice::GossipRound { with } => self.on_begun(now, with, false),
                 Notice::Greets { to } => {
-                    push_bounded(&mut self.exchanges, (now, to, true), EXCHANGES_MAX);
+                    self.on_begun(now, to, true);
                     let heartbeat = known_heartbeat(self.node, view);
                     let call = Some(GossipCall { caller: self.node.0, heartbeat });
                     self.push_rare(GossipEvent {
@@ -218,6 +246,11 @@ impl GossipLog {
             push_bounded(&mut watch.events, self.numbered(event), HEARTBEATS_MAX);
         }
         self.watches = watches;
+    }
+
+    fn on_begun(&mut self, at: Instant, with: NodeId, is_greeting: bool) {
+        let exchange = Begun { at, with, is_greeting, is_answered: false };
+        push_bounded(&mut self.exchanges, exchange, EXCHANGES_MAX);
     }
 
     fn on_call(&mut self, peer: NodeId, caller: NodeId, digest: &Beats) {

@@ -116,6 +116,8 @@ api! {
         pub incarnation: f64,
         pub from_event: u64,
         pub has_tables: bool,
+        /// Without the tables: asks for the node's latest rounds of gossip that were answered.
+        pub has_exchanges: bool,
     }
 
     /// What one node has recorded. Ages are measured by its own clock, which a hold stops.
@@ -125,7 +127,7 @@ api! {
         pub heartbeat: Heartbeat,
         pub events: Vec<GossipEvent>,
         pub next_event: u64,
-        /// These two tables are empty unless the query asks for them.
+        /// These two are empty unless the query asks for them.
         pub heartbeats: Vec<HeartbeatRow>,
         pub exchanges: Vec<GossipExchange>,
     }

@@ -39,5 +39,17 @@ api! {
         /// The teller. Only gossip has one.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub from: Option<u32>,
+        /// Whether a greeting has begun the teller's exchange, and not a round of gossip.
+        pub is_greeting: bool,
+    }
+
+    /// Which of the running nodes know one piece of news.
+    pub struct NewsSpread {
+        pub kind: NewsKind,
+        /// The same thing has happened to all of these.
+        pub about: Vec<u32>,
+        /// For each node that knows it: when and how it has learned it. Oldest first.
+        pub informed: Vec<Learning>,
+        pub uninformed: Vec<u32>,
     }
 }

@@ -8,7 +8,7 @@ use crate::sim::world::World;
 
 /// Above either number, keys are counted by range.
 const KEYS_MAX: u32 = 400;
-const NODES_MAX: usize = 40;
+const NODES_MAX: usize = 140;
 const RANGES: usize = 120;
 /// The most groups of hints, and the most suspicions, that are listed.
 const LISTED_MAX: usize = 500;

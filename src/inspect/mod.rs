@@ -6,6 +6,8 @@ pub(crate) mod actions;
 pub mod beliefs;
 mod failures;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
+pub(crate) mod gossip;
+#[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
 pub(crate) mod health;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
 pub(crate) mod history;

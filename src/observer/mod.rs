@@ -11,6 +11,7 @@ pub mod event;
 pub mod faults;
 pub mod gossip;
 pub mod key;
+pub mod news;
 pub mod reports;
 pub mod request;
 mod steps;

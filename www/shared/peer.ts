@@ -205,7 +205,12 @@ export interface Peer {
   /** Tells observers what the sender of the latest request calls it and its client. */
   labelRequest(number: number, client?: string, tag?: number): void;
   keyPage(cursor: string): KeyPage;
-  followGossip(about: Uint32Array, fromEvent: number, hasTables: boolean): GossipReport;
+  followGossip(
+    about: Uint32Array,
+    fromEvent: number,
+    hasTables: boolean,
+    hasExchanges: boolean,
+  ): GossipReport;
   report(keys: string[], fromEvent: number, viewDigest: string): NodeReport;
   /** Returns the settings that all nodes of the ring must share. */
   settings(): RingSettings;

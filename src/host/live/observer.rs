@@ -6,6 +6,7 @@ use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::base::map::Map;
 use crate::base::time::Instant;
+use crate::gossip_log::Detail;
 use crate::host::trace::{LEASE, Trace, copies};
 use crate::observer::event::Held;
 use crate::protocol::config::QuorumRule;
@@ -32,12 +33,12 @@ impl Host {
         now: Instant,
         about: &[u32],
         from: u64,
-        has_tables: bool,
+        detail: Detail,
     ) -> GossipReport {
         for &node in about {
             self.gossip.watch(NodeId(node), now, now + LEASE, self.node.view());
         }
-        self.gossip.report(now, from, has_tables, self.node.view(), &self.start.config)
+        self.gossip.report(now, from, detail, self.node.view(), &self.start.config)
     }
 
     /// Returns the trace, unless nobody has watched lately.

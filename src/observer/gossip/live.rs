@@ -5,14 +5,20 @@ use std::collections::VecDeque;
 use super::merge::{Reader, Record};
 use super::{GossipObserver, Subject, is_news};
 use crate::api::gossip::{GossipFaults, GossipQuery, GossipReport, GossipTrace, NodeOpinion};
+use crate::api::news::{Learning, NewsSpread};
 use crate::base::map::Map;
 use crate::base::queue::push_bounded;
+use crate::observer::faults::Faults;
+use crate::observer::news::{self, Knowledge};
 
 /// A watch lasts this long after it was last wanted, or its node has failed or returned.
 const WATCH_MS: f64 = 15_000.0;
 const WATCHES_MAX: usize = 8;
 /// A query has only the latest watches, which leaves room for those of other observers.
 const ASKED_MAX: usize = 4;
+/// The most nodes that are asked for their exchanges at a time, and how long their turn lasts.
+const SAMPLED_MAX: usize = 24;
+const TURN_MS: f64 = 1_000.0;
 
 #[derive(Clone, Copy)]
 struct Cursor {
@@ -37,6 +43,9 @@ pub struct LiveGossip {
     pub observer: GossipObserver,
     /// Opinions and exchanges need the nodes' tables.
     pub wants_tables: bool,
+    /// The running picture needs every node's news, and a sample of the exchanges.
+    pub wants_news: bool,
+    pub wants_sample: bool,
     cursors: Map<u32, Cursor>,
     /// By the node that the events are about.
     records: Map<u32, Record>,
@@ -83,12 +92,20 @@ impl LiveGossip {
         let followed = self.reader.as_ref().map(|reader| reader.about);
         let about: Vec<u32> = watched.map(|it| it.0).take(ASKED_MAX).chain(followed).collect();
         let cursor = self.cursors.get(&node);
-        (self.wants_tables || !about.is_empty()).then(|| GossipQuery {
+        (self.wants_tables || self.wants_news || !about.is_empty()).then(|| GossipQuery {
             about,
             incarnation: cursor.map_or(0.0, |it| it.incarnation),
             from_event: cursor.map_or(0, |it| it.next_event),
             has_tables: self.wants_tables,
+            has_exchanges: self.wants_sample && self.is_sampled(node, now_ms),
         })
+    }
+
+    /// The nodes that have reported take turns, in groups that are spread over all of them.
+    fn is_sampled(&self, node: u32, now_ms: f64) -> bool {
+        let groups = self.cursors.len().div_ceil(SAMPLED_MAX);
+        let turn = (now_ms / TURN_MS) as usize;
+        self.cursors.keys().position(|&it| it == node).is_some_and(|at| (at + turn) % groups == 0)
     }
 
     pub fn on_report(&mut self, node: u32, mut report: GossipReport, poll: &Poll) {
@@ -127,6 +144,25 @@ impl LiveGossip {
         let Some(reader) = &mut self.reader else { return GossipTrace::default() };
         let record = self.records.or_insert_with(reader.about, Record::default);
         reader.read(record, &self.observer, self.observer.complete_ms(running), now_ms)
+    }
+
+    /// Returns which members know the latest news, by their indices.
+    pub fn news_spread(&self, faults: &Faults, now_ms: f64) -> Option<NewsSpread> {
+        let (members, all) = (&faults.members, &faults.members.all);
+        let index_of = |name: &str| all.iter().position(|it| it.name == name).map(|at| at as u32);
+        let topic = news::topic(&faults.history.actions, now_ms, index_of)?;
+        let running = (0..all.len() as u32).filter(|&node| all[node as usize].is_up());
+        Some(news::spread(&topic, running, |node, about| {
+            let id = |index: u32| all[index as usize].id;
+            let known = self.observer.knowledge(id(node), id(about), topic.kind);
+            let learning = known.learning.map(|it| Learning {
+                node,
+                about,
+                from: it.from.and_then(|from| members.index(from)),
+                ..it
+            });
+            Knowledge { learning, ..known }
+        }))
     }
 
     /// Returns the opinion of each running node but the subject.

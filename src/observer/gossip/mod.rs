@@ -14,9 +14,10 @@ use crate::api::gossip::{
     GossipCall, GossipEvent, GossipEventKind as Kind, GossipExchange, GossipReport, GossipRules,
     HeartbeatRow, Means, NodeOpinion,
 };
-use crate::api::news::LearnedBy;
+use crate::api::news::{LearnedBy, Learning, NewsKind};
 use crate::base::map::Map;
 use crate::base::queue::push_bounded;
+use crate::observer::news::Knowledge;
 
 /// For each node.
 const GREETINGS_MAX: usize = 2_048;
@@ -41,6 +42,8 @@ struct Reported {
     greetings: VecDeque<(u32, GossipCall)>,
     /// Its latest change of opinion about each node.
     verdicts: Map<u32, GossipEvent>,
+    /// How it has last learned of each node's join.
+    joins: Map<u32, GossipEvent>,
     deliveries: VecDeque<GossipEvent>,
     heartbeats: Vec<HeartbeatRow>,
     exchanges: Vec<GossipExchange>,
@@ -78,6 +81,9 @@ impl GossipObserver {
                 }
                 (Kind::Suspect | Kind::Trust | Kind::Leave, _) => {
                     known.verdicts.insert(event.about, event.clone());
+                }
+                (Kind::Join, _) => {
+                    known.joins.insert(event.about, event.clone());
                 }
                 _ => {}
             }
@@ -148,6 +154,32 @@ impl GossipObserver {
             trust: trust.filter(|_| !is_uncertain),
             delivered_ms: delivery.map(|it| it.at_ms),
         }
+    }
+
+    /// Returns what a node has reported about another. News from an exchange counts only once its
+    /// caller has reported too, because only that tells gossip from a greeting.
+    pub fn knowledge(&self, node: u32, about: u32, kind: NewsKind) -> Knowledge {
+        let Some(known) = self.nodes.get(&node) else { return Knowledge::default() };
+        let verdict = |kind| known.verdicts.get(&about).filter(|it| it.kind == kind);
+        let event = match kind {
+            NewsKind::Join => known.joins.get(&about),
+            NewsKind::Leave => verdict(Kind::Leave),
+            NewsKind::Failure => verdict(Kind::Suspect),
+            NewsKind::Recovery => verdict(Kind::Trust),
+        };
+        let learning = event.and_then(|event| self.learning(event, kind));
+        let is_pending = kind == NewsKind::Recovery && event.is_some() && learning.is_none();
+        Knowledge { is_suspecting: is_pending || verdict(Kind::Suspect).is_some(), learning }
+    }
+
+    fn learning(&self, event: &GossipEvent, kind: NewsKind) -> Option<Learning> {
+        let GossipEvent { at_ms, node, about, by, from, call, means, .. } = self.attributed(event);
+        let is_greeting = means == Some(Means::Greeting);
+        let is_pending =
+            !is_greeting && call.is_some_and(|it| self.complete_ms(&[it.caller]) < at_ms);
+        let by = by.filter(|_| !is_pending)?;
+        let from = from.filter(|_| by == LearnedBy::Gossip);
+        Some(Learning { at_ms, node, kind, about, by, from, is_greeting })
     }
 
     /// Returns the latest exchanges that these nodes have begun.

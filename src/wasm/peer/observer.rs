@@ -4,6 +4,7 @@ use wasm_bindgen::prelude::*;
 
 use super::Peer;
 use crate::base::blob::Key;
+use crate::gossip_log::Detail;
 use crate::inspect::observer::{Query, describe_packet, named_keys, newest};
 use crate::inspect::peer::PeerView;
 use crate::wasm::{clock, said, to_js};
@@ -50,13 +51,14 @@ impl Peer {
         about: &[u32],
         from_event: f64,
         has_tables: bool,
+        has_exchanges: bool,
     ) -> Result<JsValue, JsError> {
-        to_js(&self.host.follow_gossip(
-            clock::now().monotonic,
-            about,
-            from_event as u64,
-            has_tables,
-        ))
+        let detail = match (has_tables, has_exchanges) {
+            (true, _) => Detail::Tables,
+            (false, true) => Detail::Exchanges,
+            (false, false) => Detail::Events,
+        };
+        to_js(&self.host.follow_gossip(clock::now().monotonic, about, from_event as u64, detail))
     }
 
     /// Describes the messages of requests and handoffs in a packet. Background work has none.

@@ -6,7 +6,7 @@ use super::Sim;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
 use crate::data::version::Versioning;
-use crate::inspect::{health, requests};
+use crate::inspect::{actions, gossip, health, requests};
 use crate::wasm::to_js;
 
 #[wasm_bindgen]
@@ -53,6 +53,19 @@ impl Sim {
     #[wasm_bindgen(js_name = requestSample, unchecked_return_type = "SampledRequest[]")]
     pub fn request_sample(&self) -> Result<JsValue, JsError> {
         to_js(&requests::sample(self.world()))
+    }
+
+    /// Returns the rounds of gossip that have reached their peers in the last `span_ms`.
+    #[wasm_bindgen(js_name = gossipExchanges, unchecked_return_type = "GossipExchange[]")]
+    pub fn gossip_exchanges(&self, span_ms: f64) -> Result<JsValue, JsError> {
+        to_js(&gossip::exchanges(self.world(), span_ms))
+    }
+
+    /// Returns which running nodes know of the latest failures, restarts or joins.
+    #[wasm_bindgen(js_name = newsSpread, unchecked_return_type = "NewsSpread | null")]
+    pub fn news_spread(&self) -> Result<JsValue, JsError> {
+        let actions = actions::actions(&self.timeline, self.world().now());
+        to_js(&gossip::news_spread(self.world(), &actions))
     }
 
     /// Like `health`, with each key, the hints, the losses and the latest recovery.

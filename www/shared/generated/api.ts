@@ -494,6 +494,10 @@ export interface GossipQuery {
     incarnation: number;
     fromEvent: number;
     hasTables: boolean;
+    /**
+     * Without the tables: asks for the node's latest rounds of gossip that were answered.
+     */
+    hasExchanges: boolean;
 }
 
 /**
@@ -505,7 +509,7 @@ export interface GossipReport {
     events: GossipEvent[];
     next_event: number;
     /**
-     * These two tables are empty unless the query asks for them.
+     * These two are empty unless the query asks for them.
      */
     heartbeats: HeartbeatRow[];
     exchanges: GossipExchange[];
@@ -1102,6 +1106,10 @@ export interface Learning {
      * The teller. Only gossip has one.
      */
     from?: number;
+    /**
+     * Whether a greeting has begun the teller's exchange, and not a round of gossip.
+     */
+    is_greeting: boolean;
 }
 
 /**
@@ -1294,6 +1302,22 @@ export interface Move {
 }
 
 export type NewsKind = "join" | "leave" | "failure" | "recovery";
+
+/**
+ * Which of the running nodes know one piece of news.
+ */
+export interface NewsSpread {
+    kind: NewsKind;
+    /**
+     * The same thing has happened to all of these.
+     */
+    about: number[];
+    /**
+     * For each node that knows it: when and how it has learned it. Oldest first.
+     */
+    informed: Learning[];
+    uninformed: number[];
+}
 
 export interface NodeCheck {
     name: string;

@@ -54,6 +54,7 @@ const ARGUMENTS = {
           incarnation: z.optional(number),
           fromEvent: z.optional(number),
           hasTables: flag,
+          hasExchanges: flag,
         },
         'an object',
       ),

@@ -189,6 +189,8 @@ interface Reported {
   dots: Record<string, string>;
   /** The number of each node's colour, if that is not its index. */
   tints: number[];
+  /** The page may hear of an event this much later than it happens. */
+  delay_ms: number;
   /** When a fault last began or ended, or else 0. */
   fault_ms: number;
   /** The latest one that the picture has shown, if it shows them later than they happen. */

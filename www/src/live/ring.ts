@@ -19,6 +19,7 @@ import type {
 import type { RingClass } from '../state/classroom';
 import { CART } from '../state/content/scenarios';
 import { Emitter } from '../state/emitter';
+import { showsGossip } from '../state/gossip-switch';
 import { rememberWatched } from '../state/rings';
 import { RunStore } from '../state/run-store';
 import type { Situation } from '../state/shop/situation';
@@ -298,6 +299,7 @@ export class LiveRing extends Emitter<'reported'> {
     }
     this.zones.update(this.members, this.isSettled);
     this.detection.update();
+    reports.observer.askForNews(this.isShop && this.isSettled, showsGossip(ui));
     this.client.update(reports.observer);
     this.idleLimit.onMembers(this.members);
     if (this.isSettled) this.health?.onMembers(this.members, change);
@@ -353,7 +355,8 @@ export class LiveRing extends Emitter<'reported'> {
       isPaused: () => !this.isSettled && (this.local?.areStarting ?? false),
       onReport: (node, report, roundTripMs) => {
         this.transports.onReport(node, report);
-        if (this.hasBoard && this.exchanges.onReport(node, report)) this.#updateSoon();
+        if ((this.hasBoard || this.isShop) && this.exchanges.onReport(node, report))
+          this.#updateSoon();
         // The way to another machine says nothing about this one.
         if (this.reports?.isMetered || this.shoppers.isFilling || !this.isSettled) return;
         this.shoppers.throttle.onRoundTrip(roundTripMs);

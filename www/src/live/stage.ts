@@ -7,6 +7,8 @@ import type { RingClass } from '../state/classroom';
 import { CART } from '../state/content/scenarios';
 import type { RunStore } from '../state/run-store';
 import { isSame } from '../state/same';
+import { spreadAt } from '../state/shop/news';
+import type { RecoveryPlayer } from '../state/shop/recovery';
 import { SHOP } from '../state/shop/scenario';
 import type { Shoppers } from './acting/shoppers';
 import { boardRequests, type RequestSources } from './board-requests';
@@ -14,6 +16,7 @@ import { withWatchedKeys } from './board-snapshot';
 import { isCartKey } from './observing/carts';
 import type { Deliveries } from './observing/deliveries';
 import type { LiveDetection } from './observing/detection';
+import type { Exchanges } from './observing/exchanges';
 import type { Follower } from './observing/follower';
 import { formerMembersOf } from './observing/members';
 import type { ObservedRing } from './observing/observed-ring';
@@ -27,6 +30,8 @@ interface StagedRing extends ObservedRing, RequestSources {
   readonly deliveries: Deliveries;
   readonly losses: PageLosses;
   readonly sample: Sample;
+  readonly exchanges: Exchanges;
+  readonly recovery: Pick<RecoveryPlayer, 'showing'>;
   readonly follower: Follower;
   readonly shoppers: Shoppers;
   readonly room: RingClass | null;
@@ -185,11 +190,17 @@ export class Stage {
     };
   }
 
-  #shop({ observer, reportedAt }: Reports): Partial<Snapshot> {
+  #shop({ observer, reportedAt, intervalMs }: Reports): Partial<Snapshot> {
     const { situation, sample, members, faultAt, shoppers } = this.live;
     sample.add(observer.takeRoutes(reportedAt));
-    const answers = { requestSample: sample.current(members, faultAt) };
-    const common = { actions: [shoppers.action], answers };
+    const spread = observer.newsSpread(performance.now());
+    const isReplay = this.live.recovery.showing !== undefined;
+    const answers = {
+      requestSample: sample.current(members, faultAt),
+      gossipExchanges: isReplay ? [] : this.live.exchanges.among(members),
+      newsSpread: spread && situation && isReplay ? spreadAt(spread, situation.now) : spread,
+    };
+    const common = { actions: [shoppers.action], answers, delay_ms: isReplay ? 0 : intervalMs };
     return situation ? { ...common, health: situation.report, now: situation.now } : common;
   }
 }

@@ -102,6 +102,8 @@ export interface Abilities {
     play(): void;
     pass(ms: number): Promise<void>;
   };
+  /** Replaces the run by a new shop of this many nodes. The timeline keeps the way back. */
+  openShopOf?(nodes: number): Promise<void>;
   /** Returns the offer to replay the run with the other placement of tokens, if there is one. */
   switchPlacement?(): Offer | undefined;
 }

@@ -13,24 +13,25 @@ export interface KeyEntry {
   count?: number;
   /** By default, the name of the first mark. */
   text?: string;
+  /** Says more about the same nodes, with a mark of its own. */
+  further?: KeyEntry;
   action?: { title: string; act(): void };
 }
 
-/** A drawing that needs more entries shows too much. */
+/** A drawing that needs more entries shows too much. The shop's faint gossip may add one. */
 export const ENTRIES_MAX = 5;
 
-function entry({
-  marks,
-  icons,
-  count,
-  text = MARKS[marks[0]].name,
-  action,
-}: KeyEntry): TemplateResult {
-  const content = html`${icons ?? guard(marks, () => marks.map(markIcon))}
+function contentOf({ marks, icons, count, text = MARKS[marks[0]].name }: KeyEntry): TemplateResult {
+  return html`${icons ?? guard(marks, () => marks.map(markIcon))}
     ${count === undefined ? nothing : html`<b translate="no">${figure(count)}</b>`} <span>${text}</span>`;
+}
+
+function entry(one: KeyEntry): TemplateResult {
+  const { marks, action, further } = one;
+  const content = contentOf(one);
   return html`<li data-entry=${marks[0]}>${
     action ? html`<button title=${action.title} @click=${action.act}>${content}</button>` : content
-  }</li>`;
+  }${further ? html`<span class="further" data-entry=${further.marks[0]}>${contentOf(further)}</span>` : nothing}</li>`;
 }
 
 export const markKey = (entries: readonly KeyEntry[]): TemplateResult =>

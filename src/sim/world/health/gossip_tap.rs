@@ -5,7 +5,7 @@ use std::rc::Rc;
 use crate::api::gossip::GossipReport;
 use crate::base::id::NodeId;
 use crate::base::time::Instant;
-use crate::gossip_log::GossipLog;
+use crate::gossip_log::{Detail, GossipLog};
 use crate::node::NodeView;
 use crate::protocol::config::Config;
 use crate::protocol::message::{Input, Outbox};
@@ -47,7 +47,8 @@ impl GossipTap {
         let first = log.next_id();
         log.watch(about, at, FOREVER, view);
         log.on_output(at, out, view);
-        let report = self.logs[node.index()].report(at, first, self.has_tables, view, &self.config);
+        let detail = if self.has_tables { Detail::Tables } else { Detail::Events };
+        let report = self.logs[node.index()].report(at, first, detail, view, &self.config);
         self.reports.push((node, report));
     }
 

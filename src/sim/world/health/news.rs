@@ -20,6 +20,8 @@ pub(super) struct NewsTable {
     trackers: Vec<EvidenceTracker>,
     /// By the node that the news is about. Checkpoints share the rows that have not changed.
     rows: Vec<Rc<Vec<Learning>>>,
+    /// For each node, a bit for each peer with which its latest exchange was a greeting.
+    greeted: Vec<[u64; NODES_MAX / 64]>,
     changes: u64,
 }
 
@@ -38,12 +40,16 @@ impl NewsTable {
             Notice::MemberLeft { node } => (NewsKind::Leave, node),
             Notice::Suspects { node, .. } => (NewsKind::Failure, node),
             Notice::Trusts { node, .. } => (NewsKind::Recovery, node),
+            Notice::Greets { to } => return self.on_exchange(node, to, true),
+            Notice::GossipRound { with } => return self.on_exchange(node, with, false),
             _ => return,
         };
         let evidence = self.tracker(node).of(notice);
         let from = if let Evidence::Gossip(peer) = evidence { Some(peer.0) } else { None };
         let (at_ms, by) = (at.as_ms_f64(), evidence.into());
-        let learning = Learning { at_ms, node: node.0, kind, about: about.0, by, from };
+        let is_greeting = from.is_some_and(|peer| self.has_greeted(node, NodeId(peer)));
+        let learning =
+            Learning { at_ms, node: node.0, kind, about: about.0, by, from, is_greeting };
         if node.max(about).index() < NODES_MAX {
             self.rows.resize_with(self.rows.len().max(about.index() + 1), Rc::default);
             let row = Rc::make_mut(&mut self.rows[about.index()]);
@@ -51,6 +57,24 @@ impl NewsTable {
             row.push(learning);
             self.changes += 1;
         }
+    }
+
+    /// A greeting is the same message as gossip, so only its sender's notice tells them apart.
+    fn on_exchange(&mut self, caller: NodeId, peer: NodeId, is_greeting: bool) {
+        let last = caller.max(peer).index();
+        if last >= NODES_MAX || !is_greeting && last >= self.greeted.len() {
+            return;
+        }
+        self.greeted.resize(self.greeted.len().max(last + 1), Default::default());
+        for (node, other) in [(caller.index(), peer.index()), (peer.index(), caller.index())] {
+            let (word, bit) = (&mut self.greeted[node][other / 64], 1 << (other % 64));
+            *word = if is_greeting { *word | bit } else { *word & !bit };
+        }
+    }
+
+    fn has_greeted(&self, node: NodeId, peer: NodeId) -> bool {
+        let word = self.greeted.get(node.index()).and_then(|row| row.get(peer.index() / 64));
+        word.is_some_and(|word| word >> (peer.index() % 64) & 1 == 1)
     }
 }
 

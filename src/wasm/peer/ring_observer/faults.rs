@@ -16,7 +16,7 @@ use crate::wasm::to_js;
 
 #[derive(Default)]
 pub(super) struct State {
-    faults: Faults,
+    pub(super) faults: Faults,
     checked: Option<Checked>,
     recovery: health::Recovery,
     writes: losses::Writes,

@@ -77,6 +77,20 @@ impl RingObserver {
         self.gossip.wants_tables = is_wanted;
     }
 
+    /// Lets each poll ask for what `newsSpread` needs, and some polls for the latest exchanges.
+    #[wasm_bindgen(js_name = askForNews)]
+    pub fn ask_for_news(&mut self, is_wanted: bool, has_exchanges: bool) {
+        self.gossip.wants_news = is_wanted;
+        self.gossip.wants_sample = is_wanted && has_exchanges;
+    }
+
+    /// Returns which running members know of the latest failures, restarts or joins. It gives them
+    /// by their indices.
+    #[wasm_bindgen(js_name = newsSpread, unchecked_return_type = "NewsSpread | null")]
+    pub fn news_spread(&self, now_ms: f64) -> Result<JsValue, JsError> {
+        to_js(&self.gossip.news_spread(&self.faults.faults, now_ms))
+    }
+
     /// Returns what the running nodes think of one that has failed, and who has delivered `key` to it.
     #[wasm_bindgen(unchecked_return_type = "NodeOpinion[]")]
     pub fn opinions(

@@ -9,6 +9,7 @@ import type { App } from '../../state/app';
 import { showsGossip } from '../../state/gossip-switch';
 import { lessonLook } from '../../state/lesson-look';
 import { isFirst, toTry } from '../../state/prompt';
+import { CIRCLE_MAX, LINE_MS } from '../../state/shop/scenario';
 import { figure } from '../../state/text';
 import { GLYPHS } from '../../ui/glyphs';
 import type { Labelling } from '../../ui/ring/annotations';
@@ -75,7 +76,12 @@ export class Stage extends RingFigure implements View {
   questions(): Record<string, Question> {
     // At a low speed the messages themselves are drawn.
     const hasSample = this.isOverview && this.#app.playback.player.rate >= SLOW_RATE;
-    return { ...this.#hand.questions(), ...(hasSample && { requestSample: ['requestSample'] }) };
+    const hasNews = this.isOverview && !this.#isBare && this.#app.run.frame.nodes <= CIRCLE_MAX;
+    return {
+      ...this.#hand.questions(),
+      ...(hasSample && { requestSample: ['requestSample'] }),
+      ...(hasNews && { newsSpread: ['newsSpread'], gossipExchanges: ['gossipExchanges', LINE_MS] }),
+    };
   }
 
   override themed(): void {

@@ -4,9 +4,11 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { OpView } from '../../engine/types';
 import type { RingPort } from '../../state/ring-port';
 import { failedChanges } from '../../state/shop/outcomes';
+import { CIRCLE_MAX } from '../../state/shop/scenario';
 import type { Offer, Prompt, ShopSituation } from '../../state/shop/situation';
 import { isUnderLoad } from '../../state/shop/traffic';
 import { close, closeOnBlur, keys } from '../../ui/dropdown';
+import { gossipSwitch } from '../../ui/gossip-switch';
 import type { Screen, Widgets } from '../../ui/mode';
 import { statusCard } from '../../ui/shop/health-panel';
 import { headline } from '../../ui/shop/health-words';
@@ -79,8 +81,14 @@ export class ShopPanels {
   causes(tools: Tools, hasKeyButton: boolean): TemplateResult | null {
     const situation = this.ring.situation();
     if (!situation) return null;
-    const controls = html`${this.#capacity.template(situation)} ${hasKeyButton ? this.keyButton() : nothing}`;
+    const controls = html`${this.#capacity.template(situation)} ${hasKeyButton ? this.keyButton() : nothing}
+      ${this.#hasGossipSwitch ? gossipSwitch(this.ring.ui) : nothing}`;
     return causes(this.ring, this.page, situation, tools, controls);
+  }
+
+  get #hasGossipSwitch(): boolean {
+    const { frame, subject } = this.ring.run;
+    return frame.nodes <= CIRCLE_MAX && subject.kind !== 'demonstration';
   }
 
   keyButton(): TemplateResult | null {

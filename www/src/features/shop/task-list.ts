@@ -5,6 +5,7 @@ import type { ShopSituation } from '../../state/shop/situation';
 import { count } from '../../state/text';
 import { hasLostDisk, memberCount } from '../../ui/shop/health-words';
 import type { Pictures } from '../../ui/shop/shop-page';
+import { EVERY_TENTH } from './every-tenth';
 import { LIVE_WRITE } from './live-write';
 import { NEVER_RETURNS } from './never-returns';
 import { growth } from './scaling';
@@ -87,6 +88,7 @@ export function tasksFor(
     ...(can.setTraffic && situation.report.load ? [SERVE_RUSH] : []),
     ...(!can.setTraffic && (mayGrow || !mayKill) ? [ADD_NODES] : []),
     ...(mayKill ? ofDisks : []),
+    ...(can.openShopOf ? [EVERY_TENTH] : []),
     ...(pictures?.liveWrite ? [LIVE_WRITE] : []),
   ];
 }

@@ -9,6 +9,7 @@ import type { ShopPage } from '../../ui/shop/shop-page';
 import { FirstKill } from './first-kill';
 import { LIVE_WRITE } from './live-write';
 import { NEVER_RETURNS, whileAbsent } from './never-returns';
+import { whileSpreading } from './news-words';
 import { isMeasured, rushSentence } from './rush-words';
 import { growth } from './scaling';
 import { SILENT_FAILURE, whileSilent } from './silent-failure';
@@ -112,7 +113,8 @@ export class ThingsToTry {
     const absence = task === NEVER_RETURNS && whileAbsent(this.ring, situation);
     if (absence) return absence;
     const offer = isOver ? this.#next(situation) : this.#nextStep(situation);
-    const text = sentenceOf(situation);
+    const usual = sentenceOf(situation);
+    const text = whileSpreading(situation, usual) ?? usual;
     const silence = task === SILENT_FAILURE && whileSilent(this.ring, this.page, situation, text);
     if (silence) return silence;
     const picture = !this.#isChosen(situation) && this.#firstKill.step(situation);

@@ -8,15 +8,20 @@ import { isUnderLoad } from '../../state/shop/traffic';
 import { groupOf } from '../../ui/node-groups';
 import { caption, isOverloaded, reason } from '../../ui/shop/health-words';
 import type { ShopPage } from '../../ui/shop/shop-page';
+import { spreadClause } from './news-words';
 import { firstFitting } from './words';
 
 function mechanismOf(situation: Situation, scene?: RecoveryScene): string {
-  const { report, hasHandoff, name } = situation;
+  const { report, hasHandoff, name, news } = situation;
   const { suspicious, moving } = report.health.outstanding;
+  const spread = news && news.kind !== 'failure' ? spreadClause(news) : '';
+  if (spread && scene?.isBeforeHandoff) return `${spread}.`;
   if (suspicious > 0 && scene?.isBeforeHandoff) return 'Each node has to notice that.';
   if (moving > 0 || !hasHandoff || report.hints.length === 0) return caption(situation);
   // Those that have finished stay in the sentence, so that it holds still.
   const holders = (report.recovery?.hint_holders ?? []).map(name).sort();
+  if (spread && news?.uninformed.length)
+    return `${spread}, and ${groupOf(holders)} ${plural(holders.length, 'hands', 'hand')} over hints.`;
   const verb = plural(
     holders.length,
     'hands over the writes that it',

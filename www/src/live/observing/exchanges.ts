@@ -1,6 +1,7 @@
 /** The gossip exchanges that the nodes have reported lately. Each is drawn from its first report on. */
 
 import type { Report } from '../../../shared/observer/protocol';
+import type { GossipExchange } from '../../engine/types';
 
 /** An arrow fades within this time. The stylesheet has the same duration. */
 export const ARROW_MS = 1_600;
@@ -22,6 +23,21 @@ export class Exchanges {
 
   get recent(): readonly Exchange[] {
     return this.#all.filter(({ reportedAt }) => performance.now() < reportedAt + ARROW_MS);
+  }
+
+  /** Returns the recent ones between members, by their indices. Each begins with its report. */
+  among(members: readonly { id: number }[]): GossipExchange[] {
+    const indexOf = (id: number): number => members.findIndex((member) => member.id === id);
+    const now = performance.now();
+    return this.recent
+      .map(({ from, to, reportedAt }) => ({
+        from: indexOf(from),
+        to: indexOf(to),
+        began_ms: reportedAt,
+        age_ms: now - reportedAt,
+        is_greeting: false,
+      }))
+      .filter(({ from, to }) => from >= 0 && to >= 0);
   }
 
   /** Returns whether the report has a new exchange. A greeting is no gossip. */

@@ -30,6 +30,7 @@ import type {
 } from '../../state/ring-port';
 import type { RingStatus } from '../../state/ring-status';
 import type { RunView } from '../../state/run-store';
+import { newsOf } from '../../state/shop/news';
 import type { Offer, ShopSituation } from '../../state/shop/situation';
 import { zonesOf } from '../../state/shop/zones';
 import { keysAddress } from '../../ui/key-form/key-curl';
@@ -370,6 +371,7 @@ export class RealPort implements RingPort {
     return {
       ...situation,
       ring,
+      news: newsOf(run.snap),
       actions: [shoppers.action, ...situation.actions],
       zones: zonesOf(ring, zones.names),
       tints: tintsOf(run.snap),
@@ -440,14 +442,14 @@ export class RealPort implements RingPort {
     void this.status;
     // A join or a removal changes the nodes' indices.
     ui.selection = { ...ui.selection, node: ring.run.nodeIndex(this.#openName) };
-    if (!this.ring.hasBoard) return;
-    if (ring.isSettled && !this.#hasListed) void this.#listKeys();
-    this.#notePlacements();
-    this.#addKeys(this.run.snap?.ops.slice(0, 1).map(({ key }) => key) ?? []);
     clearTimeout(this.#expiry);
     // Arrows expire even if no node reports again.
     if (ring.exchanges.recent.length > 0)
       this.#expiry = setTimeout(() => ring.update(), ARROW_MS + 1);
+    if (!this.ring.hasBoard) return;
+    if (ring.isSettled && !this.#hasListed) void this.#listKeys();
+    this.#notePlacements();
+    this.#addKeys(this.run.snap?.ops.slice(0, 1).map(({ key }) => key) ?? []);
   }
 
   #notePlacements(): void {

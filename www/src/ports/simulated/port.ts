@@ -18,7 +18,7 @@ import type {
   RingPort,
   RingRequest,
 } from '../../state/ring-port';
-import { isShop, nodeCount, ONE_TOKEN_MAX, withPlacement } from '../../state/shop/scenario';
+import { isShop, nodeCount, ONE_TOKEN_MAX, SHOP, withPlacement } from '../../state/shop/scenario';
 import type { Offer, ShopSituation } from '../../state/shop/situation';
 import { shoppersOf } from '../../state/shop/traffic';
 import { openShop, replay } from '../../state/shop-runs';
@@ -84,6 +84,7 @@ export class SimulatedPort implements RingPort {
         play: () => playback.play(),
         pass: (ms) => playback.seek(Math.min(run.frame.now + ms, playback.limit)).catch(ui.say),
       },
+      openShopOf: (nodes) => openShop(app, withPlacement(SHOP.config ?? {}, false, nodes)),
       switchPlacement: () => placementOffer(app),
     };
     this.#history = new SimulatedHistory(app);

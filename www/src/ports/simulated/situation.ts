@@ -4,6 +4,7 @@ import { changesMembership, nodeOf } from '../../engine/actions';
 import { hasLeft } from '../../engine/members';
 import type { RunAction } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
+import { newsOf } from '../../state/shop/news';
 import { isShop, isShopCart, nounOf } from '../../state/shop/scenario';
 import type { ShopSituation } from '../../state/shop/situation';
 import { withOwnLosses } from '../../state/shop/situation';
@@ -54,6 +55,7 @@ export function situationOf(run: RunView): ShopSituation | null {
     noun: nounOf(run),
     actions: run.actions,
     incident: run.incident,
+    news: newsOf(run.snap),
     ring,
     crashed: ring.nodes.flatMap(({ name }) => (state.nodes[name]?.state === 'crashed' ? name : [])),
     settings: run.settings,

@@ -13,7 +13,13 @@ export const SHOP: ScenarioJson = shop;
 /** Virtual milliseconds per second on screen. */
 export const REAL_TIME = 1000;
 /** A shop of more nodes has no room for them on the circle, and uses virtual nodes. */
-export const ONE_TOKEN_MAX = 24;
+export const ONE_TOKEN_MAX = 102;
+/** Such a shop can grow to this size. A larger one is drawn as a crowd, without gossip or news. */
+export const CIRCLE_MAX = 140;
+/** A line of gossip stays in the picture for this long. */
+export const LINE_MS = 1_600;
+/** Whole degrees would space more nodes than these unevenly. */
+const DEGREES_MAX = 24;
 /** Requests a second: about a third more than the twelve nodes can serve. */
 export const RUSH = 280;
 
@@ -59,12 +65,13 @@ export function withPlacement(
   const listed: NodeForm[] = Array.isArray(nodes) ? nodes : [];
   const zones = zoneNames(listed);
   if (isVirtual && zones.length === 0) return { ...others, nodes: length };
+  const positions = length > DEGREES_MAX ? 3600 : 360;
   const placed = Array.from({ length }, (_, i) => ({
     name: nameOf(i),
     ...(listed.length === length ? listed[i] : { zone: zones[i % zones.length] }),
-    tokens: isVirtual ? undefined : [Math.round((360 * i) / length)],
+    tokens: isVirtual ? undefined : [Math.round((positions * i) / length)],
   }));
-  return { ...others, nodes: placed, ...(!isVirtual && { hash_space: shop.config.hash_space }) };
+  return { ...others, nodes: placed, ...(!isVirtual && { hash_space: [0, positions - 1] }) };
 }
 
 export const nodeCount = ({ nodes = shop.config.nodes }: Config): number =>

@@ -8,6 +8,7 @@ import type {
   RunAction,
   RunSettings,
 } from '../../engine/types';
+import type { RingNews } from './news';
 import type { Zone } from './zones';
 
 export interface Situation {
@@ -22,6 +23,8 @@ export interface Situation {
   actions: readonly RunAction[];
   /** The latest one, with those that share its recovery. It may have ended. */
   incident?: Incident;
+  /** Absent unless the shop's ring is on the stage. */
+  news?: RingNews;
   hasHandoff: boolean;
   /** Whether a kill can lose acknowledged writes. */
   hasWriteBuffer?: boolean;

@@ -1,12 +1,14 @@
-/** In a shop whose nodes are dots, labels those that the page's words can name. */
+/** In a shop whose nodes are dots, labels those that are down, or that the page's words can name. */
 
 import { type SVGTemplateResult, svg } from 'lit';
 import { nodeOf, nodesOf } from '../../engine/actions';
 import type { RunView } from '../../state/run-store';
 import { deliverable } from '../../state/shop/handoffs';
+import { CIRCLE_MAX } from '../../state/shop/scenario';
 import type { UiState } from '../../state/ui-state';
 import { groupOf, sidesOf } from '../node-groups';
-import { type Geometry, innermost, nodeAt, nodeTurn, type Point, polar, pt } from './geometry';
+import { type Label, placeBeside } from './beside';
+import { type Geometry, nodeAt, nodeTurn, polar, pt } from './geometry';
 
 type Focus = Pick<UiState, 'spotlight' | 'selection'>;
 
@@ -32,6 +34,7 @@ function groupsOfIncident(run: RunView): string[][] {
 export function namedNodes(run: RunView, { spotlight, selection }: Focus): number[] {
   const { walk = [], holders = [] } = run.snap?.key ?? {};
   const down = run.snap?.health?.health.outstanding.down ?? [];
+  const isCrowd = run.frame.nodes > CIRCLE_MAX;
   const named = [down, ...(spotlight ? [] : groupsOfIncident(run))].flatMap((group) => {
     const names = [...new Set(group)];
     const words = groupOf(names).split(/,? /);
@@ -42,47 +45,28 @@ export function namedNodes(run: RunView, { spotlight, selection }: Focus): numbe
     ...(spotlight?.marked ?? []),
     ...[...walk.filter(({ place }) => place), ...holders].map(({ node }) => node),
     selection.node,
-    ...named.map((name) => run.nodeIndex(name)),
+    ...[...(isCrowd ? [] : down), ...named].map((name) => run.nodeIndex(name)),
   ];
   return [...new Set(nodes)].filter((node) => run.nodeName(node));
 }
 
-export interface DotLabel extends Point {
+export interface DotLabel extends Label {
   node: number;
-  width: number;
-  height: number;
 }
 
-/** How many places beside its node a label tries. */
-const TRIES = 40;
-/** Room for the number of a replica, which stands inside its dot. */
-const INSET = 30;
-
-/** Puts each label at the nearest free place inside the dots, or omits it if there is none. */
+/** Puts each label at the nearest free place, or omits it if there is none. */
 export function placeLabels(
   g: Geometry,
   nodes: readonly number[],
   nameOf: (node: number) => string,
+  isOutside = false,
 ): DotLabel[] {
   const height = 21 * Math.max(g.k, 0.9) * g.textScale;
   const placed: DotLabel[] = [];
   for (const node of nodes) {
     const width = height * (0.55 + 0.48 * nameOf(node).length);
-    const candidates = Array.from({ length: TRIES }, (_, i) => {
-      const shift = (Math.ceil(i / 2) * (i % 2 ? 1 : -1) * height) / (12 * g.orbit);
-      const turn = nodeTurn(g, node) + shift;
-      const way = polar(turn, 0.5);
-      const half = Math.abs(way.x) * width + Math.abs(way.y) * height;
-      return polar(turn, innermost(g) - INSET - half);
-    });
-    const at = candidates.find(({ x, y }) =>
-      placed.every(
-        (other) =>
-          Math.abs(other.x - x) > (other.width + width) / 2 + 2 ||
-          Math.abs(other.y - y) > height + 2,
-      ),
-    );
-    if (at) placed.push({ ...at, node, width, height });
+    const label = placeBeside(g, node, { width, height }, placed, isOutside);
+    if (label) placed.push({ ...label, node });
   }
   return placed;
 }
@@ -90,16 +74,14 @@ export function placeLabels(
 export function drawDotLabels(
   g: Geometry,
   run: RunView,
-  focus: Focus,
-  isHere: (node: number) => boolean,
+  labels: readonly DotLabel[],
 ): SVGTemplateResult {
-  const labels = placeLabels(g, namedNodes(run, focus).filter(isHere), (node) =>
-    run.nodeName(node),
-  );
   const leaders = labels.map((label) => {
     const hasNumber = run.snap?.key?.walk.some(({ node, place }) => node === label.node && place);
     const { x, y } = nodeAt(g, label.node);
-    const edge = Math.hypot(x, y) - g.disc - (hasNumber ? 20 : 2);
+    const radius = Math.hypot(x, y);
+    const way = Math.sign(Math.hypot(label.x, label.y) - radius);
+    const edge = radius + way * (g.disc + (hasNumber ? 20 : 2));
     return `M${pt(polar(nodeTurn(g, label.node), edge))}L${pt(label)}`;
   });
   const tag = ({ node, x, y, width, height }: DotLabel) => {

@@ -12,7 +12,7 @@ import type { Belief, KeyView, Ring } from '../../engine/types';
 import type { App } from '../../state/app';
 import { busyPercent } from '../../state/capacity';
 import { reused } from '../../state/same';
-import { isShop, ONE_TOKEN_MAX } from '../../state/shop/scenario';
+import { CIRCLE_MAX, isShop } from '../../state/shop/scenario';
 import { lookOf, nodeLabel } from '../names';
 import { textScale } from '../text-scale';
 import { SMALL_RING } from '../tint';
@@ -184,7 +184,7 @@ export class RingFigure {
 
   /** A larger ring shows no values. */
   protected get smallMax(): number {
-    return this.isOverview ? ONE_TOKEN_MAX : SMALL_RING;
+    return this.isOverview ? CIRCLE_MAX : SMALL_RING;
   }
 
   /** Whether the keys' marks are inside the ring, where they leave no room for a key's walk. */

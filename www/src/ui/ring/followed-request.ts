@@ -12,7 +12,7 @@ export const isAffected = ({ outcome, is_read, fallbacks }: Omit<SampledRequest,
 const separates = ({ from, to }: Cut, one: number, other: number): boolean =>
   (from.includes(one) && to.includes(other)) || (from.includes(other) && to.includes(one));
 
-const canReach = (run: RunView, from: number, to: number): boolean =>
+export const canReach = (run: RunView, from: number, to: number): boolean =>
   run.frame.nodeState(to) === 0 && !run.snap?.ring.cuts?.some((cut) => separates(cut, from, to));
 
 /**

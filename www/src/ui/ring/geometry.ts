@@ -161,11 +161,15 @@ export function ontoCircle(
     Math.max(isOverview ? 14 : 18, orbit * (isOverview ? 0.125 : 0.145)),
     orbit * Math.sin(gap * Math.PI) - 3,
   );
-  if (g.dots || disc < (isOverview ? DISC_MIN : 13)) return g;
-  const band = Math.max(7, orbit * 0.055);
+  const dots = g.dots || disc < (isOverview ? DISC_MIN : 13);
+  // The shop's many nodes stand on the circle as dots, which may touch after a join.
+  const dot = Math.min(DISC_MIN - 1, (orbit * TAU * 0.42) / g.nodes);
+  if (dots && (!isOverview || gap * TAU * orbit < dot)) return g;
+  const band = dots ? 3 : Math.max(7, orbit * 0.055);
   const out = orbit + band / 2;
   const k = Math.max(0.8, Math.min(1.5, orbit / 200));
-  return { ...g, onCircle: true, turns: tokens, orbit, disc, band, out, badge: out, k };
+  const nodes = { dots, disc: dots ? dot : disc, rows: 1, rowApart: 0 };
+  return { ...g, ...nodes, onCircle: true, turns: tokens, orbit, band, out, badge: out, k };
 }
 
 /** The pixels that a disc and a story's card need: of two siblings, or on a phone of one version. */

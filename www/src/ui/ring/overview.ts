@@ -8,6 +8,7 @@ import { count } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
 import { drawMark } from '../marks';
 import { drawEdge, drawQuorum, onRingOf } from './activity';
+import type { Label } from './beside';
 import { type Geometry, isNarrow, nodeAt, pt } from './geometry';
 import { drawHints, placeHints } from './hint-counts';
 import type { LargeNumber } from './large-number';
@@ -62,24 +63,28 @@ interface Drawing {
   nameOf(node: number): string;
   /** Whether a node stands on this ring. */
   isHere(node: number): boolean;
+  labels: readonly Label[];
+  /** Whether this is one of a partition's two rings, whose hints are counted inside it. */
+  isSide: boolean;
 }
 
 export function drawOverview(
   g: Geometry,
   picture: ShopPicture,
-  { flights, nameOf, isHere }: Drawing,
+  { flights, nameOf, isHere, labels, isSide }: Drawing,
 ): SVGTemplateResult {
   const { number, sideNumbers, sides, recovery, ticks = [] } = picture;
   const followed = picture.followed && isHere(picture.followed.node) ? picture.followed : undefined;
   const hints = placeHints(
     g,
     picture.hints.filter(({ holder, target }) => isHere(holder) && isHere(target)),
-    picture.isRecovering ? nameOf : undefined,
+    { nameOf, namesTarget: picture.isRecovering, taken: isSide ? undefined : labels },
   );
   const gains = recovery?.gains.filter(({ node }) => isHere(node)) ?? [];
   const plates = placeHints(
     g,
     gains.map(({ node, count }) => ({ holder: node, count })),
+    { taken: isSide ? undefined : [...labels, ...hints] },
   ).filter(({ holder }) => hints.every((it) => it.holder !== holder));
   const extra = number.staleReads === undefined ? 0 : g.orbit * 0.14;
   const centre = { x: 0, y: extra / 2, width: g.orbit * 0.9, height: g.orbit * 0.34 + extra };
@@ -92,7 +97,7 @@ export function drawOverview(
   const now = picture.hasMotion ? recovery?.clock() : undefined;
   const stored = hints.filter(({ count }) => count > 0);
   const plateOf = (node: number) => plates.find(({ holder }) => holder === node);
-  return svg`<g class="overview">${recovery ? flights.draw(g, flying, obstacles, now) : nothing}
+  return svg`<g class="overview ${g.dots ? 'is-crowded' : ''}">${recovery ? flights.draw(g, flying, obstacles, now) : nothing}
     ${drawHints(g, stored)} ${guard([g, followed, layout], arrows)}
     <g aria-hidden="true">${ticks.map((request) => (isHere(request.node) ? drawOutcome(g, request) : nothing))}</g>
     ${gains.map((gain) => drawGain(g, gain, nameOf(gain.node), plateOf(gain.node)))}

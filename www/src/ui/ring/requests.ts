@@ -1,11 +1,12 @@
 /** Draws the shop's requests: a tick for an ordinary one, and the arrows of one that is followed. */
 
-import { type SVGTemplateResult, svg } from 'lit';
+import { nothing, type SVGTemplateResult, svg } from 'lit';
 import type { SampledRequest } from '../../engine/types';
 import { drawBadge } from '../marks';
 import { markOfOutcome } from '../shop/outcome-marks';
 import { drawArrow } from './activity';
-import { type Curve, type Geometry, nodeAt, nodeTurn, polar } from './geometry';
+import { type Curve, type Geometry, nodeAt, nodeTurn, polar, pt } from './geometry';
+import { outlineOf } from './nodes';
 import { type Obstacles, route } from './routes';
 import { isOverSocket } from './sockets';
 
@@ -59,7 +60,10 @@ export function drawFollowed(
   const arrows = legsOf(request).map(({ to, look }) => {
     const curve = route(g, obstacles, request.node, { node: to, isHint: look === 'hinted' });
     const arrow = drawArrow(curve, look, g.k * 1.1, isOverSocket(g, request.node, to));
-    return svg`<g .style=${growth(curve, look)}>${arrow}</g>`;
+    // Among dots, an arrow's tip alone would not single its node out.
+    const outline = svg`<g class="arrow ${look}"><path class="takes-part"
+      transform="translate(${pt(nodeAt(g, to))})" d=${outlineOf(g, to, 3)} /></g>`;
+    return svg`<g data-to=${to} .style=${growth(curve, look)}>${arrow}${g.dots ? outline : nothing}</g>`;
   });
   return svg`<g class="followed" aria-hidden="true">${arrows}${drawOutcome(g, request)}</g>`;
 }

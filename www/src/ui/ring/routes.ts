@@ -30,13 +30,22 @@ function section(curve: Curve, from: number, to: number): Curve {
   return { a: start.at, c: start.r, b: end.at };
 }
 
+/** Neighbouring dots are so close that an arrow between them must swing far inwards to be seen. */
+function loop(g: Geometry, from: number, to: number, usual: Curve): Curve {
+  const turns = ((nodeTurn(g, to) - nodeTurn(g, from) + 1.5) % 1) - 0.5;
+  if (Math.abs(turns) > 0.15) return usual;
+  const depth = g.orbit * Math.min(0.95, 0.45 + 14 * Math.abs(turns));
+  const end = (node: number) => polar(nodeTurn(g, node), g.orbit - g.disc - 2);
+  return { a: end(from), c: polar(nodeTurn(g, from) + turns / 2, g.orbit - depth), b: end(to) };
+}
+
 /** Returns the curve between two ends that is hidden least. */
 export function route(g: Geometry, { hints, centre }: Obstacles, sender: number, to: End): Curve {
   const from: End = { node: sender };
   let best = { curve: edgeCurve(g, from.node, to.node), hidden: Infinity };
-  if (g.dots) return best.curve;
+  if (g.dots) return g.onCircle ? loop(g, sender, to.node, best.curve) : best.curve;
   const envelopeOf = ({ node, isHint }: End) =>
-    hints.find(({ holder }) => isHint && holder === node);
+    hints.find((it) => isHint && it.holder === node && Math.hypot(it.x, it.y) < g.orbit);
   const placeOf = (end: End): Point => envelopeOf(end) ?? nodeAt(g, end.node);
   const isOnDisc = (disc: Point, { x, y }: Point) =>
     Math.hypot(x - disc.x, y - disc.y) < g.disc + GAP_PX;

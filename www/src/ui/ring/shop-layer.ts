@@ -5,10 +5,12 @@ import { guard } from 'lit/directives/guard.js';
 import { hasLeft } from '../../engine/members';
 import type { KeyView } from '../../engine/types';
 import type { App } from '../../state/app';
+import { showsGossip } from '../../state/gossip-switch';
+import { CIRCLE_MAX } from '../../state/shop/scenario';
 import { diamond } from '../glyph-svg';
 import { markKey } from '../mark-key';
 import { onEachRing } from './activity';
-import { drawDotLabels } from './dot-labels';
+import { drawDotLabels, namedNodes, placeLabels } from './dot-labels';
 import { FollowedRequest } from './followed-request';
 import { clockwise, type Geometry, isShown, nodeAt, pt, type Split, shifted } from './geometry';
 import { keyAt } from './key';
@@ -18,6 +20,7 @@ import { boxAround } from './placement';
 import { drawRanges, Flights } from './recovery';
 import type { Scene } from './scene';
 import { drawShopCuts, withIsolated } from './shop-cuts';
+import { drawGossip, drawNews } from './shop-gossip';
 import { type ShopPicture, shopPicture, type Viewing } from './shop-picture';
 import { oneSideLayout, type SideLayout, shrunk, sideLayout, TITLE_PX } from './side-layout';
 import { type OpenCount, sidePanels } from './side-panels';
@@ -91,18 +94,27 @@ export class ShopLayer {
   ): void {
     const { run, ui } = this.app;
     const report = run.snap?.health;
+    const framing = ui.presentersFraming ?? ui.demonstration?.framing;
+    // These pictures make one point each, and have no switch.
+    const isStaged =
+      framing ||
+      ui.excerpt ||
+      viewing.isCompared ||
+      run.subject.kind === 'demonstration' ||
+      run.frame.nodes > CIRCLE_MAX;
     this.#picture =
       report &&
       shopPicture(run, report, {
         ...viewing,
         spotlight: ui.spotlight,
         hasDots: g.dots,
+        showsGossip: isStaged ? undefined : showsGossip(ui),
         isBrief: g.width < FULL_KEY_PX * g.textScale,
         follower: this.#follower,
         sides: this.#sides,
         recovery: ui.recovery?.scene(),
         isWatched: Boolean(ui.recovery?.showing ?? ui.presentersPlayback),
-        framing: ui.presentersFraming ?? ui.demonstration?.framing,
+        framing,
         hasMotion: isMotionWanted(),
         messages: this.#messages.entry(),
       });
@@ -136,7 +148,9 @@ export class ShopLayer {
   belowNodes(g: Geometry): unknown {
     const { ring } = this.app.run.snap ?? {};
     const ranges = this.#picture?.recovery?.ranges ?? [];
+    const { gossip } = this.#picture ?? {};
     return [
+      gossip && !(g.split && g.split.apart < 1) ? drawGossip(g, gossip) : nothing,
       ranges.length > 0 ? onEachRing(g, (one) => drawRanges(one, ranges)) : nothing,
       guard([g, ring], () =>
         g.split ? drawSplit(g, this.#memberName) : drawShopCuts(g, ring?.cuts ?? []),
@@ -154,11 +168,24 @@ export class ShopLayer {
     const [{ run, ui }, picture] = [this.app, this.#picture];
     const [flights, nameOf] = [this.#flights, this.#nameOf];
     const twin = view && this.#secondKeyAt(g, view);
+    const overview = view ? undefined : picture;
+    const onRing = (ring: Geometry, isHere: (node: number) => boolean) => {
+      // An envelope names its holder.
+      const holders = new Set(overview?.hints.flatMap((it) => (it.count > 0 ? it.holder : [])));
+      const named = ring.dots && !(g.split && !view) ? namedNodes(run, ui).filter(isHere) : [];
+      const unnamed = named.filter((node) => !holders.has(node));
+      const labels = placeLabels(ring, unnamed, nameOf, ring.onCircle && !view);
+      const isSide = g.split !== undefined;
+      return [
+        overview
+          ? drawOverview(ring, overview, { flights, nameOf, isHere, labels, isSide })
+          : nothing,
+        labels.length > 0 ? drawDotLabels(ring, run, labels) : nothing,
+      ];
+    };
     return [
-      onEachRing(g, (ring, isHere) => [
-        picture && !view ? drawOverview(ring, picture, { flights, nameOf, isHere }) : nothing,
-        ring.dots && !(g.split && !view) ? drawDotLabels(ring, run, ui, isHere) : nothing,
-      ]),
+      overview?.gossip ? drawNews(g, overview.gossip) : nothing,
+      onEachRing(g, onRing),
       twin
         ? svg`<g aria-hidden="true" transform="translate(${pt(twin)})">${diamond(g.k)}</g>`
         : nothing,

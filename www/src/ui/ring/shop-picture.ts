@@ -3,7 +3,7 @@
 import type { HealthReport, HintGroup, SampledRequest } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
 import type { Flight, RecoveryScene } from '../../state/shop/recovery';
-import { nounOf } from '../../state/shop/scenario';
+import { CIRCLE_MAX, nounOf } from '../../state/shop/scenario';
 import { isUnderLoad, shoppersOf } from '../../state/shop/traffic';
 import type { Framing } from '../../state/teaching';
 import type { Spotlight } from '../../state/ui-state';
@@ -19,6 +19,7 @@ import {
   sideNumber,
   stillSuspecting,
 } from './large-number';
+import { type GossipPicture, gossipPicture, LINES_MAX, newsEntry } from './shop-gossip';
 import {
   faultEntries,
   hintEntries,
@@ -38,8 +39,10 @@ export interface Viewing {
   spotlight: Spotlight | null;
   /** Whether the cards of the selected key take the place of everything inside the ring. */
   hasCards: boolean;
-  /** Dots have no room for envelopes or meters. */
+  /** Dots have no room for meters. */
   hasDots: boolean;
+  /** Whether the switch Show gossip is on. Absent in a picture that shows neither gossip nor news. */
+  showsGossip?: boolean;
   isBrief: boolean;
   isCompared: boolean;
   follower: FollowedRequest;
@@ -73,6 +76,7 @@ export interface ShopPicture extends Omit<Activity, 'entries'> {
   hasMotion?: boolean;
   /** Those that are drawn at their holders. */
   hints: readonly HintGroup[];
+  gossip?: GossipPicture;
   /** The keys whose marks are circled. */
   circled: readonly string[];
   key: KeyEntry[];
@@ -117,11 +121,13 @@ function activityOf(
 /** The marks that can do without their entries, in the order in which a full key omits them. */
 const OPTIONAL: Mark[] = ['down', 'selected', 'hinted', 'running'];
 
-const isNeeded = ({ marks: [mark] }: KeyEntry): boolean => !OPTIONAL.includes(mark);
+const isNeeded = ({ marks: [mark], further }: KeyEntry): boolean =>
+  further !== undefined || !OPTIONAL.includes(mark);
 
 const shortened = (entries: KeyEntry[]): KeyEntry[] =>
   OPTIONAL.reduce(
-    (key, mark) => (key.length > ENTRIES_MAX ? key.filter(({ marks }) => marks[0] !== mark) : key),
+    (key, mark) =>
+      key.length > ENTRIES_MAX ? key.filter((it) => it.marks[0] !== mark || it.further) : key,
     entries,
   );
 
@@ -157,15 +163,22 @@ const LINE_LENGTH = 84;
 const ENTRY_LENGTH = 8;
 /** The key keeps this room for a request's entry, so that it does not change with each request. */
 const REQUEST_ENTRY: KeyEntry = { marks: ['succeeded'], text: 'a write saved with a hint' };
+const BRIEF_REQUEST_ENTRY: KeyEntry = { ...REQUEST_ENTRY, text: 'a sloppy write' };
 
 /** Likewise for the single messages of a slowed shop. */
 const MESSAGES_ENTRY: KeyEntry = { marks: ['message'], text: ' '.repeat(45) };
 
+const lengthOf = ({ marks, icons, text = MARKS[marks[0]].name, further }: KeyEntry): number =>
+  ENTRY_LENGTH +
+  3 * ((icons ?? marks).length - 1) +
+  text.length +
+  (further ? lengthOf(further) : 0);
+
 function linesOf(entries: readonly KeyEntry[]): number {
   let lines = 1;
   let used = 0;
-  for (const { marks, icons = marks, text = MARKS[marks[0]].name } of entries) {
-    const length = ENTRY_LENGTH + 3 * (icons.length - 1) + text.length;
+  for (const entry of entries) {
+    const length = lengthOf(entry);
     if (used + length > LINE_LENGTH) {
       lines += 1;
       used = 0;
@@ -173,6 +186,30 @@ function linesOf(entries: readonly KeyEntry[]): number {
     used += length;
   }
   return lines;
+}
+
+/** At a higher speed, the lines would flicker. */
+const GOSSIP_SPEED_MAX = 2;
+const GOSSIP_ENTRY: KeyEntry = { marks: ['gossip'], text: 'gossip' };
+
+function gossipOf(
+  run: RunView,
+  { showsGossip, spotlight, hasCards, speed }: Viewing,
+  flights: readonly Flight[],
+): GossipPicture | undefined {
+  if (showsGossip === undefined || spotlight || hasCards) return undefined;
+  if (speed > GOSSIP_SPEED_MAX) return gossipPicture(run, { hasLines: false, tellingsMax: 0 });
+  const tellingsMax = flights.length > 0 ? LINES_MAX / 4 : LINES_MAX;
+  return gossipPicture(run, { hasLines: showsGossip, tellingsMax });
+}
+
+/** Who suspects the nodes that are down belongs to their entry. */
+function withNews(faults: KeyEntry[], news: KeyEntry | undefined): KeyEntry[] {
+  const last = faults.at(-1);
+  if (!news) return faults;
+  return last && news.marks[0] === 'suspected'
+    ? faults.with(-1, { ...last, further: news })
+    : [...faults, news];
 }
 
 export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing): ShopPicture {
@@ -184,34 +221,44 @@ export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing
   const subject = { report, n: run.snap?.ring.n ?? 0, noun: nounOf(run) };
   const counted = sides || (spotlight && hasCards) ? [] : stateEntries(subject, viewing.choice);
   const carts = framing === 'handoff' ? counted.map(({ count, ...entry }) => entry) : counted;
-  const hasNoHints = hasCards || hidesHints(framing) || (hasDots && !sides && !recovery);
+  const isCrowd = run.frame.nodes > CIRCLE_MAX;
+  const hasNoHints = hasCards || hidesHints(framing) || (isCrowd && !sides && !recovery);
   const hints = hasNoHints ? [] : report.hints;
   const sideOf = (node: number) => sides?.findIndex(({ nodes }) => nodes.includes(node));
   const areCrossing = hints.every(({ holder, target }) => sideOf(holder) !== sideOf(target));
   const isRecovering =
     flights.length > 0 || (recovery !== undefined && report.health.status === 'recovering');
-  const isHandoff = isRecovering && !hasDots && !sides;
+  const isHandoff = isRecovering && !isCrowd && !sides;
   const others = areCrossing ? 'the other side' : undefined;
   const circled = framing === 'last-replica' ? keysOnEAndF(run, report) : [];
   const circles: KeyEntry = { marks: ['selected'], count: circled.length, text: 'on both E and F' };
-  const statesOf = (isBrief: boolean) => [
-    ...(isRecovering && !sides && !framing ? [runningEntry(run)] : []),
+  const gossip = gossipOf(run, viewing, flights);
+  const news = gossip && newsEntry(run, gossip);
+  const statesOf = (isBrief: boolean, areHintsBrief = isBrief) => [
+    ...(isRecovering && !sides && !framing && !news ? [runningEntry(run)] : []),
     ...(framing === 'zones' ? [zonesEntry(run)] : []),
-    ...faultEntries(run, isBrief, sides && splitEntries(run, report, isBrief)),
+    ...withNews(faultEntries(run, isBrief, sides && splitEntries(run, report, isBrief)), news),
     ...carts,
     ...(circled.length > 0 ? [circles] : []),
     ...(hasDots ? [] : loadEntries(run)),
-    ...hintEntries(run, hints, isBrief, { others, isHandoff }),
+    ...hintEntries(run, hints, areHintsBrief, { others, isHandoff }),
     ...(recovery ? recoveryEntries(run, recovery) : []),
   ];
   // A slowed shop draws single messages instead of sampled requests.
   const isSlowed = messages && !run.snap?.answers?.requestSample;
   const reserved = isSlowed ? [MESSAGES_ENTRY] : isRecovering ? [] : [REQUEST_ENTRY];
-  const isBrief =
-    viewing.isBrief ||
-    spotlight !== null ||
-    linesOf([...shortened(statesOf(false)), ...reserved]) > 2;
-  const states = statesOf(isBrief);
+  // The entry stays between two lines, so that the key does not flicker.
+  const ofGossip =
+    gossip && viewing.showsGossip && viewing.speed <= GOSSIP_SPEED_MAX ? [GOSSIP_ENTRY] : [];
+  const fits = (...entries: KeyEntry[]): boolean =>
+    !viewing.isBrief && !spotlight && linesOf([...entries, ...ofGossip]) <= 2;
+  const isBrief = !fits(...shortened(statesOf(false)), ...reserved);
+  // The explanation of a hint is the last to go.
+  const briefly = reserved.map((it) => (it === REQUEST_ENTRY ? BRIEF_REQUEST_ENTRY : it));
+  const states = statesOf(
+    isBrief,
+    isBrief && !fits(...shortened(statesOf(true, false)), ...briefly),
+  );
   // A ring whose key is full draws no request on top.
   const isStill =
     spotlight || hasCards || isRecovering || states.filter(isNeeded).length >= ENTRIES_MAX;
@@ -229,6 +276,7 @@ export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing
     circled,
     number: numberOf(run, report, viewing),
     sideNumbers: isCompared && numbers?.length ? numbers : undefined,
-    key: shortened(messages && !isFull ? [...key, messages] : key),
+    gossip,
+    key: [...shortened(messages && !isFull ? [...key, messages] : key), ...ofGossip],
   };
 }

@@ -2,10 +2,11 @@
 
 import type { Snapshot } from '../../engine/protocol';
 import type { Ring } from '../../engine/types';
-import { ONE_TOKEN_MAX } from '../../state/shop/scenario';
 import { SMALL_RING, zoneTints } from '../tint';
 
 const ROUNDS = 40;
+/** Among more nodes, each simply has the colour of its index. */
+const TINTED_MAX = 24;
 
 /** In turns, by node; nothing where some node has several places, or there are too many. */
 export function turnsOf(
@@ -73,7 +74,7 @@ export function tintsOf(
   const byZone = snap && zoneTints(snap);
   if (byZone) return byZone;
   const length = snap?.ring.nodes.length ?? 0;
-  if (!snap || snap.tints || length <= SMALL_RING || length > ONE_TOKEN_MAX) return snap?.tints;
+  if (!snap || snap.tints || length <= SMALL_RING || length > TINTED_MAX) return snap?.tints;
   const turns = givenTurns(snap.ring);
   const tints = [...Array(SMALL_RING).keys()];
   for (let node = SMALL_RING; node < length; node++) {

@@ -107,13 +107,26 @@ function happened(account: Account, causes: readonly RunAction[]): Step {
   };
 }
 
+/**
+ * Counts the ring's question marks, if they are about all the nodes that are down. Of several nodes,
+ * they count only until everybody suspects one. A real ring's latest check is older than they are.
+ */
+function markedNodes({ news }: Account, down: string[]): RingRecovery['noticed'] | undefined {
+  if (news?.kind !== 'failure' || news.about.length !== down.length) return undefined;
+  const { informed, uninformed } = news;
+  if (down.length > 1 && uninformed.length === 0) return undefined;
+  return { aware: informed.length, running: informed.length + uninformed.length };
+}
+
 /** Nobody announces a failure: each node finds out by itself (§4.8.3). */
 function detection(account: Account): Step[] {
-  const { aware, running } = account.recovery.noticed;
   const { down, is_partitioned } = account.report.health.outstanding;
   const isNow = account.phase === 'fault' && (down.length > 0 || is_partitioned);
+  const marked = isNow ? markedNodes(account, down) : undefined;
+  const { aware, running } = marked ?? account.recovery.noticed;
   if (running === 0 && !isNow) return [];
-  const whom = down.length > 0 ? namesOf(account, down) : 'a running node';
+  const all = down.length > 0 ? namesOf(account, down) : 'a running node';
+  const whom = marked && down.length > 1 ? 'some' : all;
   const counted = `${aware} of ${running} ${isNow ? `suspect ${whom}` : 'nodes'}`;
   const unasked = account.running.length > 0 ? 'asking the nodes' : 'no node responds';
   const hasSpread = running > 0 && aware === running;
@@ -258,7 +271,9 @@ function conditionOf(account: Account): string {
 }
 
 /** Joins and removals spread by gossip (§4.8.1). */
-function membership(account: Account, news: News | null): Step[] {
+function membership(account: Account, latest: News | null): Step[] {
+  // The ring's marks are about all the nodes that have joined together.
+  const news = account.news?.kind === 'join' ? account.news : latest;
   const { report, running, phase, name } = account;
   const stale = phase === 'over' ? 0 : report.health.outstanding.stale_views;
   const isNews = phase !== 'over' && (news?.kind === 'join' || news?.kind === 'leave');
@@ -266,7 +281,7 @@ function membership(account: Account, news: News | null): Step[] {
     ? [news.informed.length, news.informed.length + news.uninformed.length]
     : [Math.max(0, running.length - stale), running.length];
   const what = isNews
-    ? `know ${name(news.about)} ${news.kind === 'join' ? 'joined' : 'left'}`
+    ? `know ${groupOf([news.about].flat().map(name))} ${news.kind === 'join' ? 'joined' : 'left'}`
     : 'views agree';
   const state = known < all ? 'current' : 'done';
   const title = known < all ? 'Gossip spreads it' : 'Gossip spread it';
