@@ -12,6 +12,10 @@ const isUsable = (one: Element): boolean =>
   !one.matches(':disabled, [inert], [inert] *, details:not([open]) > :not(summary) *') &&
   getComputedStyle(one).visibility === 'visible';
 
+/** Given the header's Whiteboard or Shop, returns a selector for it in the next screen's header. */
+export const samePlace = (one: Element | null | undefined): string | undefined =>
+  ['.to-whiteboard', '.to-shop'].find((selector) => one?.matches(selector));
+
 export class FocusKeeper {
   /** The focused element, followed by its ancestors. */
   #path: Focusable[] = [];
@@ -61,7 +65,9 @@ export class FocusKeeper {
     }
     const wasInPopup = around.some((one) => one.matches('form, [role=dialog]') && !isUsable(one));
     const regions = around.filter((one) => one.matches('section, form, [tabindex]:not(main)'));
+    const pressed = samePlace(lost);
     const places = [
+      pressed ? root.querySelector<Focusable>(pressed) : null,
       wasInPopup && this.#opener,
       ...regions,
       ...root.querySelectorAll<Focusable>('.skip-links, .lesson, main, .menu'),

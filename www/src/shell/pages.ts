@@ -3,6 +3,7 @@
 import { nothing } from 'lit';
 import type { Page } from '../state/place';
 import type { Cover } from '../state/ui-state';
+import { samePlace } from './focus-keeper';
 import { MENU_TITLES } from './menu';
 import type { Parts } from './parts';
 
@@ -46,7 +47,8 @@ export class Pages {
     this.stop();
     ui.adjust({ page: null });
     const isEditing = ui.place.draft !== null;
-    this.parts.focusAfterRender(isEditing ? '.cm-content' : 'button:is(.scenario, .to-course)');
+    const usual = isEditing ? '.cm-content' : 'button:is(.scenario, .to-course)';
+    this.parts.focusAfterRender(samePlace(this.parts.host.shadowRoot?.activeElement) ?? usual);
   }
 
   stop(): void {

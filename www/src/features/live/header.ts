@@ -17,6 +17,8 @@ const STRESS_NOTE = 'Stress test: five clients and five fresh nodes. Your own ri
 export interface HeaderOptions {
   ring: LiveRing;
   host: HTMLElement;
+  /** Returns the place that the visitor is in. */
+  place(): RingPlace;
   /** Shows this ring in a place. */
   show(place: RingPlace): void;
   openSettings(): void;
@@ -38,12 +40,11 @@ export class LiveHeader {
       const middle = html`<p><span>${note}</span></p>`;
       return header({ host, title: ring.room.title, middle, links: nothing, toggleKeys });
     }
-    const shown = ring.isShop && screen !== 'stress' ? 'shop' : 'whiteboard';
+    const shown = this.options.place();
     // The browser has a ring of its own for each place, whereas a linked ring is open in both.
-    const { visit } = ring;
-    const home = visit.isShop ? 'shop' : 'whiteboard';
+    const isLinked = ring.visit.kind !== 'own';
     const opener = (place: RingPlace) =>
-      (place === shown || (visit.kind === 'own' ? place === home : engineOf(place) === 'real')) &&
+      (place === shown || (isLinked && engineOf(place) === 'real')) &&
       (() => show(place));
     const links = placeLinks(host, shown, {
       whiteboard: opener('whiteboard'),
@@ -76,7 +77,7 @@ export class LiveHeader {
     const note = (text: string) => html`<span class="ring-note">${text}</span>`;
     if (screen === 'stress') return bar(note(STRESS_NOTE));
     const engines = engineSwitch(host, place, 'real');
-    if (place === 'shop') {
+    if (ring.isShop) {
       const size = members.length > 0 ? count(members.length, 'node') : '';
       return bar(engines, note(size), ui.isPhone ? nothing : this.settings());
     }

@@ -4,12 +4,14 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { areSame, DEFAULT_SETTINGS, settingsText } from '../../../shared/ring-settings';
 import { writeLink } from '../../engine/link';
 import { type Commands, FAULT_TIME } from '../../live/acting/commands';
+import { EXPIRED, LIMIT_MINUTES } from '../../live/acting/shoppers';
 import { HOSTS, type Host, type Member, partitionOf } from '../../live/observing/members';
 import { transportsOf } from '../../live/observing/transports';
 import type { LiveRing } from '../../live/ring';
 import { needsDots } from '../../state/dots';
 import { zoneNames } from '../../state/shop/scenario';
 import { placeAddress } from '../../ui/header';
+import { engineLink } from '../../ui/places';
 import { tintsOf } from '../../ui/ring/turns';
 import { panel } from '../../ui/shop/health-panel';
 import { headline, reason } from '../../ui/shop/health-words';
@@ -17,7 +19,7 @@ import { modelSentence } from '../../ui/shop/outcomes-words';
 import { tintOf } from '../../ui/tint';
 import { countdowns } from './countdowns';
 import { problems } from './problems';
-import { healthOf, shoppersButton } from './shop-widgets';
+import { healthOf } from './shop-widgets';
 
 const LOCAL_HOST = /^wss?:\/\/(localhost|127\.|10\.|192\.168\.|172\.(1[6-9]|2\d|3[01])\.|\[::1\])/;
 
@@ -31,11 +33,13 @@ export class Panel {
   /** The nodes chosen for one side of a network partition, while that form is open. */
   #side: Set<string> | null = null;
 
+  /** `endLiveWrite` closes the shop's live write, if it is open. */
   constructor(
     private readonly ring: LiveRing,
     private readonly commands: Commands,
     private readonly stressLink: () => TemplateResult,
     private readonly host: HTMLElement,
+    private readonly endLiveWrite: () => void,
   ) {}
 
   /** Shown above the whiteboard's table. */
@@ -50,7 +54,7 @@ export class Panel {
     const { ring } = this;
     if (ring.members.length === 0) return nothing;
     const content = html`<div class="live-tools" role="group" aria-label="Hosts">${this.#invitation()}
-      ${shoppersButton(ring)} ${this.stressLink()} ${gossipButton}
+      ${this.#shoppersButton()} ${this.stressLink()} ${gossipButton}
       <section class="hosts"><h2>Where the nodes run</h2>
         <ul>${this.#hosts()}</ul> ${this.#zones()} ${this.#settings()} ${this.#storage()}</section>
       ${this.#health()}</div>`;
@@ -65,10 +69,34 @@ export class Panel {
   tools(): TemplateResult {
     const { ring } = this;
     const model = modelSentence(ring.shoppers.action.shop, zoneNames(ring.members).length);
-    return html`<div class="live-tools">${shoppersButton(ring)}
+    return html`<div class="live-tools">${this.#shoppersButton()}
       <p class="note">They send ${ring.shoppers.rate} requests a second. ${model}</p>
       ${this.#partitionForm()}
       <details><summary>Invite another tab…</summary>${this.#invitation()} ${this.#storage()}</details></div>`;
+  }
+
+  /** Whether the shop can open on these nodes. The browser's own whiteboard and shop have a ring each. */
+  get #hasShop(): boolean {
+    const { kind, isShop = false } = this.ring.visit;
+    return kind !== 'own' || isShop;
+  }
+
+  #shoppersButton(): TemplateResult {
+    const { ring } = this;
+    const { shoppers, ui } = ring;
+    if (!this.#hasShop) return engineLink(this.host, 'shop', 'real', 'Start the shoppers', 'btn');
+    const toggle = (): void => {
+      if (shoppers.areRunning) shoppers.stop();
+      else {
+        this.endLiveWrite();
+        ui.guard(ring.startShoppers());
+      }
+      ui.changed();
+    };
+    const limit = shoppers.hasExpired ? EXPIRED : `The shoppers stop after ${LIMIT_MINUTES} minutes.`;
+    return html`<button class="btn" @click=${toggle}
+      >${shoppers.areRunning ? 'Stop' : 'Start'} the shoppers</button>
+      ${ring.reports?.isMetered ? html`<p class="note" data-announce>${limit}</p>` : nothing}`;
   }
 
   #dotsLink(): TemplateResult | typeof nothing {
@@ -82,9 +110,13 @@ export class Panel {
     const { ring } = this;
     const { situation, ui } = ring;
     if (!situation) return nothing;
-    const showAll = { label: 'Show all keys', act: () => ui.guard(ring.follow({ kind: 'shop' })) };
+    const act = (): void => {
+      this.endLiveWrite();
+      ui.guard(ring.follow({ kind: 'shop' }));
+    };
+    const offers = this.#hasShop ? [{ label: 'Show all keys', act }] : [];
     const { title, loss } = headline(situation);
-    return html`${panel(healthOf(ring, situation, [showAll]))}
+    return html`${panel(healthOf(ring, situation, offers))}
       <p class="unseen" data-announce="running">${title}${loss && ', with a loss'}. ${reason(situation)}</p>`;
   }
 

@@ -3,7 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Outcomes } from '../../engine/types';
 import type { Commands } from '../../live/acting/commands';
-import { EXPIRED, LIMIT_MINUTES, type Shoppers } from '../../live/acting/shoppers';
+import type { Shoppers } from '../../live/acting/shoppers';
 import { CARTS } from '../../live/observing/carts';
 import type { LiveExample } from '../../live/observing/examples';
 import type { LiveRing } from '../../live/ring';
@@ -76,17 +76,4 @@ export function activity(ring: LiveRing, commands: Commands): TemplateResult {
   const back = html`<button class="btn" @click=${open}>Back to the whiteboard</button>`;
   return html`${problems(ring, commands)} ${countdowns(ring, commands)}
     ${transportTable(ring.transports.rates(), hasManual(ring.ui))} ${ring.visit.isShop ? nothing : back}`;
-}
-
-export function shoppersButton(ring: LiveRing): TemplateResult {
-  const { shoppers, ui } = ring;
-  const toggle = () => {
-    if (shoppers.areRunning) shoppers.stop();
-    else ui.guard(ring.startShoppers());
-    ui.changed();
-  };
-  const limit = shoppers.hasExpired ? EXPIRED : `The shoppers stop after ${LIMIT_MINUTES} minutes.`;
-  return html`<button class="btn" @click=${toggle}
-    >${shoppers.areRunning ? 'Stop' : 'Start'} the shoppers</button>
-    ${ring.reports?.isMetered ? html`<p class="note" data-announce>${limit}</p>` : nothing}`;
 }

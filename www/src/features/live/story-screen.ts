@@ -30,6 +30,16 @@ export class StoryScreen {
     removeEventListener('popstate', this.#onBack);
   }
 
+  /** Whether the shop's live write is open. It has the whiteboard's screen, but is part of the shop. */
+  get isInCart(): boolean {
+    return this.#isInCart;
+  }
+
+  /** Whether a story, the picture of gossip or the shop's live write is open. */
+  get isOpen(): boolean {
+    return this.#isInCart || Boolean(this.ring.follower.story ?? this.gossip.topic);
+  }
+
   /** Returns the way back from the shop's live write, while its cart is shown. */
   backButton(): TemplateResult | undefined {
     if (!this.#isInCart || this.ring.isShop) return undefined;
@@ -54,6 +64,11 @@ export class StoryScreen {
     if (this.#hasEntry) history.back();
     this.#onBack();
   };
+
+  /** Closes it without going back, so that another place can take over its history entry. */
+  leave(): void {
+    this.#onBack();
+  }
 
   clicker({ at, steps }: FollowedWrite): Clicker {
     const next = at === steps.length - 1 ? this.close : () => this.#move(1);
@@ -106,7 +121,7 @@ export class StoryScreen {
 
   #onBack = (): void => {
     this.#hasEntry = false;
-    const wasOpen = this.#isInCart || (this.ring.follower.story ?? this.gossip.topic);
+    const wasOpen = this.isOpen;
     if (this.#isInCart) this.ring.ui.guard(this.ring.follow({ kind: 'shop' }));
     this.#isInCart = false;
     this.ring.follower.close();

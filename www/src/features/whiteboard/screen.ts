@@ -35,7 +35,7 @@ export interface Surroundings {
   controls?: Region;
   /** Replaces the table and the open node. */
   details?: Region;
-  /** Below the ring's controls, on a phone. */
+  /** In a phone's Ring tab. They begin with the switch between the engines. */
   tools?: Region;
   timeline?: Region;
 }
@@ -81,7 +81,7 @@ export class BoardScreen implements KeyHandler {
   }
 
   /** The shell opens `guide` for a step, `desk` by default, and `insp` for a selection. */
-  #tabs({ about, panel, card, tools }: Surroundings, controls: Region): Tab[] {
+  #tabs({ about, panel, card, caption, tools }: Surroundings, controls: Region): Tab[] {
     const guide = panel
       ? () => html`<aside class="guide" aria-label="Guide">${panel()}</aside>`
       : about && (() => description(about));
@@ -91,11 +91,13 @@ export class BoardScreen implements KeyHandler {
           { id: 'desk', label: 'Ann', body: () => this.#card('Ann') },
           { id: 'bob', label: 'Bob', body: () => this.#card('Bob') },
         ];
+    // The tools of a run with a later script include the page's settings, which would hide the controls.
+    const ring = () => (caption ? [controls(), tools?.()] : [tools?.(), controls()]);
     return [
       ...(guide ? [{ id: 'guide', label: 'Guide', body: guide }] : []),
       ...cards,
       { id: 'insp', label: 'Stores' },
-      { id: 'ring', label: 'Ring', body: () => html`${controls()} ${tools?.()}` },
+      { id: 'ring', label: 'Ring', body: ring },
     ];
   }
 
