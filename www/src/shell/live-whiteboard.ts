@@ -24,7 +24,7 @@ export function liveWhiteboard(ring: RingPort, host: LitElement, hooks: BoardHoo
       const details = () => html`${alerts()} ${stores()} ${hosts()}`;
       return boardScreen.screen({ header, guidance, details });
     }
-    const ringTools = () => html`${tools()} ${alerts()}`;
+    const ringTools = () => html`${alerts()} ${tools()}`;
     const { tabs = [], ...all } = boardScreen.screen({ header, guidance, tools: ringTools });
     const withHosts = [...tabs, { id: 'hosts', label: 'Hosts', body: hosts }];
     return { ...all, details: () => sheet.template(withHosts, all.details) };

@@ -44,8 +44,7 @@ export class LiveHeader {
     // The browser has a ring of its own for each place, whereas a linked ring is open in both.
     const isLinked = ring.visit.kind !== 'own';
     const opener = (place: RingPlace) =>
-      (place === shown || (isLinked && engineOf(place) === 'real')) &&
-      (() => show(place));
+      (place === shown || (isLinked && engineOf(place) === 'real')) && (() => show(place));
     const links = placeLinks(host, shown, {
       whiteboard: opener('whiteboard'),
       shop: opener('shop'),

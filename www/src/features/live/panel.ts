@@ -93,7 +93,9 @@ export class Panel {
       }
       ui.changed();
     };
-    const limit = shoppers.hasExpired ? EXPIRED : `The shoppers stop after ${LIMIT_MINUTES} minutes.`;
+    const limit = shoppers.hasExpired
+      ? EXPIRED
+      : `The shoppers stop after ${LIMIT_MINUTES} minutes.`;
     return html`<button class="btn" @click=${toggle}
       >${shoppers.areRunning ? 'Stop' : 'Start'} the shoppers</button>
       ${ring.reports?.isMetered ? html`<p class="note" data-announce>${limit}</p>` : nothing}`;

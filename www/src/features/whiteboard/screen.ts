@@ -35,7 +35,7 @@ export interface Surroundings {
   controls?: Region;
   /** Replaces the table and the open node. */
   details?: Region;
-  /** In a phone's Ring tab. They begin with the switch between the engines. */
+  /** Below the ring's controls, on a phone. The stylesheet puts their engine switch above. */
   tools?: Region;
   timeline?: Region;
 }
@@ -81,7 +81,7 @@ export class BoardScreen implements KeyHandler {
   }
 
   /** The shell opens `guide` for a step, `desk` by default, and `insp` for a selection. */
-  #tabs({ about, panel, card, caption, tools }: Surroundings, controls: Region): Tab[] {
+  #tabs({ about, panel, card, tools }: Surroundings, controls: Region): Tab[] {
     const guide = panel
       ? () => html`<aside class="guide" aria-label="Guide">${panel()}</aside>`
       : about && (() => description(about));
@@ -91,8 +91,7 @@ export class BoardScreen implements KeyHandler {
           { id: 'desk', label: 'Ann', body: () => this.#card('Ann') },
           { id: 'bob', label: 'Bob', body: () => this.#card('Bob') },
         ];
-    // The tools of a run with a later script include the page's settings, which would hide the controls.
-    const ring = () => (caption ? [controls(), tools?.()] : [tools?.(), controls()]);
+    const ring = () => html`<div class="board-ring-tab">${controls()} ${tools?.()}</div>`;
     return [
       ...(guide ? [{ id: 'guide', label: 'Guide', body: guide }] : []),
       ...cards,
