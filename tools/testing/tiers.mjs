@@ -194,6 +194,7 @@ export const TIERS = {
       spec('whiteboard/real', 'no gossip is drawn'),
       spec('whiteboard/rows', 'the simulator, on a projector'),
       spec('whiteboard/rows', 'workers, on a projector'),
+      spec('whiteboard/walk', 'walk 1 '),
       spec('whiteboard/ways'),
     ],
     // Firefox runs the tests of features in which browsers differ.

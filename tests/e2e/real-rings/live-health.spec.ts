@@ -1,4 +1,4 @@
-/** Recoveries of the six nodes. Its words are tested in tests/screen. */
+/** Recoveries of real nodes. Its words are tested in tests/screen. */
 
 import { expect, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
@@ -31,6 +31,7 @@ async function killUnderLoad(board: Live): Promise<void> {
 test('a worker is killed under load, and every key recovers', async ({ page }) => {
   const live = await Live.open(page);
   await killUnderLoad(live);
+  await expect(page).toHaveURL(/\?live=shop$/);
   const { nodes } = await live.state();
   expect(Object.values(nodes).flatMap(({ keys }) => Object.keys(keys))).toHaveLength(3 * 120);
   expect(await violations(page)).toEqual([]);

@@ -282,6 +282,9 @@ test('the shop’s recorded write leads to a live one, and Back returns to the s
   await expect(live.main).toBeFocused();
   await expect(live.caption).toContainText('its messages have not left', SLOW);
   const coordinator = (await live.caption.innerText()).charAt(0);
+  await expect(page.locator('.links [aria-current=page]')).toHaveText('Shop');
+  await expect(page).toHaveTitle(/^Shop on real nodes/);
+  await expect(page).toHaveURL(/\?live=shop$/);
   await nextHop(live);
   await expect(live.nodes).toHaveCount(12);
   await live.choose(coordinator, `Kill ${coordinator}`);
@@ -301,4 +304,6 @@ test('the shop’s recorded write leads to a live one, and Back returns to the s
     .click();
   await button(page, 'Try a live write').click();
   await expect(live.caption).toContainText('its messages have not left', SLOW);
+  await button(page, 'Shop').click();
+  await expect(shop.caption).toBeVisible();
 });

@@ -19,6 +19,10 @@ test('the secret leaves the address, and a reload, Back and a copy still work', 
   await page.reload();
   await expect(subtitle('Bee')).toBeVisible();
   expect(await tab.invitation()).toContain(LINK);
+  for (const place of ['Shop', 'Whiteboard']) {
+    await page.getByRole('button', { name: place, exact: true }).click();
+    await expect(page).toHaveTitle(new RegExp(`^Bee · ${place} · teal`));
+  }
 
   // Both history entries have the same address.
   await page.evaluate((link) => location.assign(link), `${LINK}&as=Cat`);

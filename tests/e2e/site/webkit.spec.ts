@@ -194,17 +194,12 @@ test('a killed worker of the live ring recovers in WebKit', async ({ pair }) => 
     await check('live-degraded');
     await openHosts(size);
     await pair.find(STATUS, 'Degraded');
-    await pair.click('Show all keys');
-    await pair.find('.live.shop');
     await choose(pair, 'Restart', 'C');
     await pair.find(STATUS, 'Recovered');
     await check('live-recovered');
-    await pair.click('Whiteboard');
-    await pair.find('.live.whiteboard');
   }
   await pair.resize(LAPTOP);
-  await openHosts(LAPTOP);
-  await pair.click('Start the shoppers');
+  await pair.open('?live=shop');
   await pair.find('.request-outcome');
   await pair.click('More actions', 'summary');
   await pair.click('Stop the shoppers');

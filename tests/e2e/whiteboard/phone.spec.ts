@@ -21,9 +21,12 @@ function marksOnLetters(ring: Element): (string | null)[] {
   return [...ring.querySelectorAll('.suspicion')].filter(covers).map((mark) => mark.ariaLabel);
 }
 
-test('W, a node’s whole menu and the letters of nine nodes are in sight', async ({ page }) => {
+test('the switch, W, a node’s whole menu and the letters of nine nodes are in sight', async ({
+  page,
+}) => {
   const board = await Whiteboard.open(page);
   await board.show('Ring');
+  await expect(page.getByRole('group', { name: 'Engine' })).toBeInViewport({ ratio: 1 });
   await expect(board.button('W = 3')).toBeInViewport({ ratio: 1 });
   await board.node('C').click();
   await expect(page.locator('.node-menu button').last()).toBeInViewport({ ratio: 1 });

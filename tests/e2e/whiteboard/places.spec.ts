@@ -1,9 +1,10 @@
 /** The three places, the engine of each, and what the whiteboard keeps with every view and panel. */
 
 import { expect, type Page, test } from '@playwright/test';
+import { Live } from '../support/live';
 import { Machine } from '../support/nodes';
 import { animations, face, showView } from '../support/page';
-import { SLOW, Whiteboard } from '../support/whiteboard';
+import { SLOW, Whiteboard, WORKERS } from '../support/whiteboard';
 
 test.use({ viewport: { width: 1280, height: 720 } });
 
@@ -20,23 +21,29 @@ async function expectPlace(page: Page, name: string, on: string, address: RegExp
   await expect(page).toHaveTitle(new RegExp(`^${name} ${on === 'Simulated' ? '·' : 'on real'}`));
 }
 
-test('each place remembers its engine, unless the address names the simulator', async ({
-  page,
-}) => {
-  await page.goto('/');
-  await place(page, 'Whiteboard').click();
-  await engine(page, 'Real nodes').click();
-  await expectPlace(page, 'Whiteboard', 'Real nodes', /\?live$/);
-  await place(page, 'Shop').click();
-  await expectPlace(page, 'Shop', 'Simulated', /\?explore$/);
-  expect(page.workers().filter((it) => it.url().includes('peer'))).toEqual([]);
-  await page.reload();
-  await place(page, 'Whiteboard').click();
-  await expectPlace(page, 'Whiteboard', 'Real nodes', /\?live$/);
+test('an address that names the simulator overrides the remembered engine', async ({ page }) => {
+  await Whiteboard.open(page, WORKERS);
   await page.goto('/?whiteboard');
   await place(page, 'Shop').click();
   await place(page, 'Whiteboard').click();
   await expectPlace(page, 'Whiteboard', 'Simulated', /\?whiteboard$/);
+});
+
+test('the place that is pressed with Enter keeps the focus', async ({ page }) => {
+  await page.goto('/');
+  const press = async (name: string): Promise<void> => {
+    const button = page.locator('.links:not([inert] *)').getByText(name, { exact: true });
+    await button.press('Enter');
+    await expect(
+      page.locator(`.app.${name.toLowerCase()}[aria-busy=false]:not([inert])`),
+    ).toBeVisible();
+    await expect(button).toBeFocused();
+  };
+  await press('Shop');
+  await press('Whiteboard');
+  await place(page, 'Course').press('Enter');
+  await expect(page.getByRole('searchbox')).toBeFocused();
+  await press('Shop');
 });
 
 test('the ring of edge stays open in both places, also after the simulator', async ({ page }) => {
@@ -55,6 +62,11 @@ test('the ring of edge stays open in both places, also after the simulator', asy
     await engine(page, 'Real nodes').click();
     await expectPlace(page, 'Whiteboard', 'Real nodes', /\?live#ring=/);
     await expect(board.button('apple', board.table)).toBeVisible(SLOW);
+    await place(page, 'Shop').click();
+    await expectPlace(page, 'Shop', 'Real nodes', /\?live=shop#ring=/);
+    await page.goBack();
+    await expectPlace(page, 'Whiteboard', 'Real nodes', /\?live#ring=/);
+    await (await new Live(page).tool('Follow gossip')).click();
     await place(page, 'Shop').click();
     await expectPlace(page, 'Shop', 'Real nodes', /\?live=shop#ring=/);
     await page.goBack();
