@@ -26,10 +26,18 @@ async function secondsUntilHealthy(page, act) {
   return (performance.now() - began) / 1000;
 }
 
-async function coresInUse() {
+async function coresInUse(ms = SAMPLE_MS) {
   const before = usageOf(/chrom/).seconds;
-  await sleep(SAMPLE_MS);
-  return (1000 * (usageOf(/chrom/).seconds - before)) / SAMPLE_MS;
+  await sleep(ms);
+  return (1000 * (usageOf(/chrom/).seconds - before)) / ms;
+}
+
+/** Runs in the page. */
+async function framesPerSecond(ms) {
+  let frames = 0;
+  for (const end = performance.now() + ms; performance.now() < end; frames++)
+    await new Promise(requestAnimationFrame);
+  return (1000 * frames) / ms;
 }
 
 async function visit(page, url, nodes) {
@@ -37,9 +45,10 @@ async function visit(page, url, nodes) {
   await page.evaluate(storingScript({ nodes }));
   const first = await secondsUntilHealthy(page, () => page.goto(`${url}?live=shop`));
   const cores = await coresInUse();
+  const frames = await page.evaluate(framesPerSecond, SAMPLE_MS / 4);
   await chooseForEast(page, 'Switch off');
   await page.getByTestId('status').getByText('Degraded').waitFor();
-  await sleep(OUTAGE_MS);
+  const outageCores = await coresInUse(OUTAGE_MS);
   const zone = await secondsUntilHealthy(page, () => chooseForEast(page, 'Switch on'));
   const reload = await secondsUntilHealthy(page, () => page.reload());
   return {
@@ -47,6 +56,8 @@ async function visit(page, url, nodes) {
     'a reload, s': reload,
     'switching on a data centre, s': zone,
     'a running shop, cores': cores,
+    'a running shop, frames a second': frames,
+    'a data centre down, cores': outageCores,
   };
 }
 

@@ -1,11 +1,11 @@
-// The live ring: a data centre's window, gossip among 102 nodes, and the stress test.
+// The live ring: a data centre's window, ten of 102 nodes down, and the stress test.
 
 import { openShop } from '../bench/shop-page.mjs';
 import { savePng } from './save.mjs';
 
 export const pictures = {
   'live-shop': { query: '?live=shop', record: closedWindow },
-  gossip: { query: '', record: heartbeat, width: 1366, height: 768 },
+  'many-nodes': { query: '', record: everyTenth, width: 1366, height: 768 },
   'stress-test': { query: '?live', record: stressTest, width: 1280 },
 };
 
@@ -23,14 +23,22 @@ async function closedWindow(page) {
   await savePng(page, 'live-shop');
 }
 
-async function heartbeat(page) {
+async function everyTenth(page) {
   await openShop(page, new URL('.', page.url()).href, { nodes: 102 });
-  await page.getByRole('button', { name: 'Follow gossip' }).click();
+  await page.waitForTimeout(5000);
+  const names = await page.locator('.node .dot-name').allTextContents();
+  await page.locator('dynamo-playground').evaluate(
+    ({ playground }, victims) =>
+      Promise.all(victims.map((node) => playground.command({ crash: { node } }))),
+    names.filter((_, i) => i % 10 === 9),
+  );
   await page
-    .getByTestId('count')
-    .getByText(/\b[4-7]\d of 101/)
+    .locator('.mark-key [data-entry=suspected] b')
+    .getByText(/^[1-7]\d$/)
     .waitFor();
-  await savePng(page, 'gossip');
+  await page.locator('.followed .arrow.hinted .shaft').first().waitFor();
+  await page.waitForTimeout(800);
+  await savePng(page, 'many-nodes');
 }
 
 async function stressTest(page) {

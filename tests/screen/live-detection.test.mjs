@@ -1,7 +1,6 @@
 // Failure detection in Ann's cart on real nodes, against the nodes' detectors and their packets.
 
-import { beforeAll, expect, test, vi } from 'vitest';
-import { Peer } from '../../www/pkg/dynamo_peer.js';
+import { beforeAll, expect, test } from 'vitest';
 import { detectionOf, perform } from '../../www/src/features/live/narration';
 import { labelOf } from '../../www/src/narrator/first-words';
 import { marksOf } from '../../www/src/ui/ring/detection-marks';
@@ -11,35 +10,13 @@ import { falseMark, falseStatement } from './detection-claims.mjs';
 import { caption, finish, holdersOf, pauseAfter } from './held.mjs';
 import { quorumBoxOf } from './screen.mjs';
 import { settingsOf, withVisit } from './visit.mjs';
+import { framesIn, suspicionsOf } from './wire.mjs';
 
 beforeAll(loadModule);
 
-const HEADER_BYTES = 38;
-/** By the first byte of a node's message, which follows a 0. */
-const KINDS = { 3: 'store', 9: 'handoff', 11: 'digest' };
 /** The page polls the nodes, so a mark or a sentence may be out of date for this long. */
 const LAG_MS = 2_000;
 const STEP_MS = 100;
-
-/** Decodes the headers of a packet by `src/wire/README.md`. */
-function* framesIn(packet) {
-  let bytes = Buffer.from(packet);
-  while (bytes.toString('latin1', 0, 4) === 'DYNF') {
-    const [from, to, length] = [22, 26, 30].map((at) => bytes.readUInt32BE(at));
-    const isOfNode = bytes[HEADER_BYTES] === 0;
-    yield { from, to, kind: isOfNode ? KINDS[bytes[HEADER_BYTES + 1]] : undefined };
-    bytes = bytes.subarray(HEADER_BYTES + length);
-  }
-}
-
-/** Reads a running node's detector. Its host keeps the node private, but passes a call on to it. */
-function suspicionsOf(machine) {
-  const spy = vi.spyOn(Peer.prototype, 'status');
-  const { members = [] } = machine.status() ?? {};
-  const [peer] = spy.mock.contexts;
-  spy.mockRestore();
-  return members.map((_, index) => peer.nodeView(index)).find(({ own }) => own)?.suspects ?? [];
-}
 
 class Watcher {
   /** The frames that have been sent, and those that have arrived. */

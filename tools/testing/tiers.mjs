@@ -101,6 +101,7 @@ export const TIERS = {
       spec('explore/inspect'),
       spec('explore/join', 'a node is added by keyboard'),
       spec('explore/load', 'a load is started by keyboard'),
+      spec('explore/many-nodes', 'one click kills ten'),
       spec('explore/recovery', 'the rings merge before the hints fly'),
       spec('explore/recovery', 'with reduced motion'),
       spec('explore/settings', 'by keyboard a ring of five nodes'),

@@ -172,3 +172,29 @@ impl LiveGossip {
         others.map(|&node| self.observer.opinion(node, subject, complete_ms)).collect()
     }
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn few_nodes_are_asked_for_their_exchanges_at_a_time_and_each_gets_its_turn() {
+        for nodes in [1, 6, 24, 25, 102] {
+            let mut gossip =
+                LiveGossip { wants_news: true, wants_sample: true, ..LiveGossip::default() };
+            let cursor = Cursor { incarnation: 1.0, next_event: 0, offset_ms: 0.0, latest_ms: 0.0 };
+            for node in 0..nodes {
+                gossip.cursors.insert(node * 7, cursor);
+            }
+            let asked_at = |gossip: &LiveGossip, second: u32| -> Vec<u32> {
+                let query = |node: u32| gossip.query(node * 7, f64::from(second) * 1e3).unwrap();
+                (0..nodes).filter(|&node| query(node).has_exchanges).collect()
+            };
+            let turns: Vec<Vec<u32>> = (0..5).map(|second| asked_at(&gossip, second)).collect();
+            assert!(turns.iter().all(|turn| (1..=24).contains(&turn.len())), "{turns:?}");
+            assert!((0..nodes).all(|node| turns.concat().contains(&node)), "{turns:?}");
+            gossip.wants_sample = false;
+            assert!(asked_at(&gossip, 0).is_empty());
+        }
+    }
+}

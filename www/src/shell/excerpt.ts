@@ -6,11 +6,10 @@ import { Cart } from '../narrator/cart';
 import { firstMinuteOf } from '../narrator/tour';
 import type { App } from '../state/app';
 import { FIRST_MINUTE } from '../state/content/scenarios';
-import { isFirstMinute, isLearn } from '../state/layout';
-import { ALL_OFFERS } from '../state/offers';
+import { isFirstMinute } from '../state/layout';
 import { compareUnderPartition, openShop } from '../state/shop-runs';
 import type { Mode } from '../ui/mode';
-import { learnOffers } from './learn';
+import { layoutOffers } from './learn';
 import type { Parts } from './parts';
 
 /** By this time, the first write has reached all its replicas. */
@@ -60,7 +59,7 @@ export function excerptMode({ app, explorer, firstMinute, time }: Parts): Mode {
       return app.ui.excerpt !== null;
     },
     isNarrated: true,
-    offers: () => (isLearn(app) ? learnOffers(app) : ALL_OFFERS),
+    offers: () => layoutOffers(app),
     screen: () => ({ look: 'learn excerpt', controls }),
   };
 }

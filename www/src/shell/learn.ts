@@ -5,7 +5,7 @@ import { guidePanel, lineBelowRing, taskButtons, taskControls } from '../feature
 import { RING_TOOLS } from '../features/ring/tools';
 import type { App } from '../state/app';
 import { isFirstMinute, isLearn } from '../state/layout';
-import type { Offers } from '../state/offers';
+import { ALL_OFFERS, type Offers } from '../state/offers';
 import { duration } from '../state/text';
 import { isAnimated, pressNext } from '../state/ways';
 import type { Mode } from '../ui/mode';
@@ -16,8 +16,9 @@ import type { Parts } from './parts';
 /** Shorter jumps in time are not worth a mention. */
 const NOTABLE_SKIP_MS = 1000;
 
-/** A lesson has controls only on the first screen of a task. */
-export function learnOffers(app: Pick<App, 'run' | 'ui' | 'guide'>): Offers {
+/** Returns what the present layout offers. A lesson has controls only on the first screen of a task. */
+export function layoutOffers(app: Pick<App, 'run' | 'ui' | 'guide'>): Offers {
+  if (!isLearn(app)) return ALL_OFFERS;
   const { isLesson, step, screen, detour } = app.guide;
   const plain = { detail: false, inspector: false, timeline: false };
   if (isFirstMinute(app) && !isLesson) return { ...plain, leader: 'tour', controls: false };
@@ -44,7 +45,7 @@ export function learnMode(parts: Parts): Mode {
     get isNarrated() {
       return isFirstMinute(app);
     },
-    offers: () => learnOffers(app),
+    offers: () => layoutOffers(app),
     clicker: () => ({
       next: isFirstMinute(app) ? firstMinute.next : () => app.ui.guard(pressNext(app)),
     }),

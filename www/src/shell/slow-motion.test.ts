@@ -124,10 +124,18 @@ test.each([200, 1000])(
   },
 );
 
+const JOIN = { join: { name: 'M', zone: 'West', tokens: [15] } };
+
+test('a quick join is slowed, so that its news can be followed', async () => {
+  const { app, slow } = await shopWith([]);
+  await app.actions.act(JOIN);
+  expect(slow.showing?.note).toMatch(/^Slow motion, × 1\/\d$/);
+});
+
 test.each([
   ['a script', [kill('E')], (app) => face(() => app).command(restart('E'))],
   ['a slow recovery', [kill('E', 'lose'), STOP], (app) => app.actions.act(restart('E'))],
-  ['a join', [], (app) => app.actions.act({ join: { name: 'M', zone: 'West', tokens: [15] } })],
+  ['a join in a rush', [{ traffic: { requests_per_second: 280 } }], (app) => app.actions.act(JOIN)],
   ['a refused command', [kill('E')], (app) => app.actions.act(restart('nobody'))],
   ['a chosen speed', [kill('E')], (app) => app.playback.setRate(500) ?? app.actions.act(HEAL)],
   ['another view', [kill('E')], (app) => app.ui.showView('compare') ?? app.actions.act(HEAL)],

@@ -20,8 +20,8 @@ function mechanismOf(situation: Situation, scene?: RecoveryScene): string {
   if (moving > 0 || !hasHandoff || report.hints.length === 0) return caption(situation);
   // Those that have finished stay in the sentence, so that it holds still.
   const holders = (report.recovery?.hint_holders ?? []).map(name).sort();
-  if (spread && news?.uninformed.length)
-    return `${spread}, and ${groupOf(holders)} ${plural(holders.length, 'hands', 'hand')} over hints.`;
+  if (spread)
+    return `${spread}, and ${groupOf(holders)} ${plural(holders.length, 'hands', 'hand')} over the hints.`;
   const verb = plural(
     holders.length,
     'hands over the writes that it',

@@ -2,6 +2,7 @@
 
 import { openApp } from '../../state/test-engine';
 import { Visits } from '../../state/visits';
+import { layoutOffers } from '../learn';
 import { arrive } from './arrival';
 import { type Params, paramsOf, positionOf } from './parameters';
 import { Router } from './router';
@@ -23,6 +24,7 @@ export async function openTab(stored = new Map<string, string>()) {
     closeEditor: () => ui.adjust({ draft: null }),
     loadStories: () => Promise.reject(new Error('no stories')),
   } satisfies ConstructorParameters<typeof Router>[1];
+  app.ui.offers = () => layoutOffers(app);
   const router = new Router(app, surface, new Visits(store));
   const shown = () => ({
     ...ui.place,

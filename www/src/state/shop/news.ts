@@ -11,6 +11,10 @@ export interface RingNews extends NewsSpread {
 export function newsOf(snap: Snapshot | null): RingNews | undefined {
   const spread = snap?.answers?.newsSpread;
   if (!snap || !spread) return undefined;
+  // The nodes of a real ring can report a restart before its health check does.
+  const down = snap.health?.health.outstanding.down ?? [];
+  const isDown = (node: number): boolean => down.includes(snap.ring.nodes[node]?.name ?? '');
+  if (spread.kind === 'recovery' && spread.about.some(isDown)) return undefined;
   const latest = spread.informed.at(-1);
   const age_ms = latest && Math.max(0, snap.now - (snap.delay_ms ?? 0) - latest.at_ms);
   return { ...spread, age_ms };

@@ -34,7 +34,8 @@ function groupsOfIncident(run: RunView): string[][] {
 export function namedNodes(run: RunView, { spotlight, selection }: Focus): number[] {
   const { walk = [], holders = [] } = run.snap?.key ?? {};
   const down = run.snap?.health?.health.outstanding.down ?? [];
-  const isCrowd = run.frame.nodes > CIRCLE_MAX;
+  // A story's arrows need the room, and a crowd has too many that are down.
+  const namesAllDown = !spotlight && run.frame.nodes <= CIRCLE_MAX;
   const named = [down, ...(spotlight ? [] : groupsOfIncident(run))].flatMap((group) => {
     const names = [...new Set(group)];
     const words = groupOf(names).split(/,? /);
@@ -45,7 +46,7 @@ export function namedNodes(run: RunView, { spotlight, selection }: Focus): numbe
     ...(spotlight?.marked ?? []),
     ...[...walk.filter(({ place }) => place), ...holders].map(({ node }) => node),
     selection.node,
-    ...[...(isCrowd ? [] : down), ...named].map((name) => run.nodeIndex(name)),
+    ...[...(namesAllDown ? down : []), ...named].map((name) => run.nodeIndex(name)),
   ];
   return [...new Set(nodes)].filter((node) => run.nodeName(node));
 }
@@ -59,13 +60,13 @@ export function placeLabels(
   g: Geometry,
   nodes: readonly number[],
   nameOf: (node: number) => string,
-  isOutside = false,
+  mayBeOutside = false,
 ): DotLabel[] {
   const height = 21 * Math.max(g.k, 0.9) * g.textScale;
   const placed: DotLabel[] = [];
   for (const node of nodes) {
     const width = height * (0.55 + 0.48 * nameOf(node).length);
-    const label = placeBeside(g, node, { width, height }, placed, isOutside);
+    const label = placeBeside(g, node, { width, height }, placed, mayBeOutside);
     if (label) placed.push({ ...label, node });
   }
   return placed;

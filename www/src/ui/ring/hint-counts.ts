@@ -26,6 +26,8 @@ export interface HintCount extends Point, Size {
   text: string;
 }
 
+/** More envelopes with counts than these would hide the ring. */
+const LABELS_MAX = 24;
 /** No word in the shop is smaller than this, though a figure may be. */
 const WORD_PX = 16;
 
@@ -66,7 +68,7 @@ export function placeHints(
     const isIsolated = holder === g.isolated?.node;
     const isRoomy = room > 4.5 && !g.dots;
     const name = g.dots && nameOf ? `${nameOf(holder)}: ` : '';
-    const wanted = taken && !isRoomy && !isIsolated && count > 0;
+    const wanted = taken && !isRoomy && !isIsolated && count > 0 && counts.size <= LABELS_MAX;
     const label = wanted && placeBeside(g, holder, sizeOf(`${count}`, name), [...taken, ...placed]);
     if (label) {
       placed.push({ ...label, holder, count, hasFigure: true, text: name + count });
@@ -109,9 +111,11 @@ function drawPin(g: Geometry, hint: HintCount): SVGTemplateResult | typeof nothi
   return svg`<path class="hint-pin" d="M${pt(from)}L${pt(hint)}" />`;
 }
 
-export const drawHints = (g: Geometry, hints: readonly HintCount[]): SVGTemplateResult[] =>
-  hints.map(
-    (hint) => svg`${drawPin(g, hint)}
-      <g class="hints" aria-hidden="true" data-holder=${hint.holder} data-hints=${hint.count} transform="translate(${pt(hint)})"
-      >${drawPlate(g, 'hint', hint)}</g>`,
-  );
+/** All pins lie below all envelopes. */
+export const drawHints = (g: Geometry, hints: readonly HintCount[]): SVGTemplateResult =>
+  svg`${hints.map((hint) => drawPin(g, hint))}${hints.map(
+    (
+      hint,
+    ) => svg`<g class="hints" aria-hidden="true" data-holder=${hint.holder} data-hints=${hint.count}
+      transform="translate(${pt(hint)})">${drawPlate(g, 'hint', hint)}</g>`,
+  )}`;

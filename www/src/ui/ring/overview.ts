@@ -7,15 +7,17 @@ import type { RunView } from '../../state/run-store';
 import { count } from '../../state/text';
 import type { Spotlight } from '../../state/ui-state';
 import { drawMark } from '../marks';
-import { drawEdge, drawQuorum, onRingOf } from './activity';
-import type { Label } from './beside';
+import { drawArrow, drawQuorum, onRingOf } from './activity';
+import { isCrowded, type Label } from './beside';
 import { type Geometry, isNarrow, nodeAt, pt } from './geometry';
 import { drawHints, placeHints } from './hint-counts';
 import type { LargeNumber } from './large-number';
 import { outlineOf } from './nodes';
 import { drawGain, type Flights } from './recovery';
 import { drawFollowed, drawOutcome } from './requests';
+import { loop } from './routes';
 import type { ShopPicture } from './shop-picture';
+import { isOverSocket } from './sockets';
 
 const textSize = (g: Geometry): number =>
   Math.max(g.split?.isStacked === false ? 20 : 13, Math.min(34, g.orbit / 8.5));
@@ -97,7 +99,7 @@ export function drawOverview(
   const now = picture.hasMotion ? recovery?.clock() : undefined;
   const stored = hints.filter(({ count }) => count > 0);
   const plateOf = (node: number) => plates.find(({ holder }) => holder === node);
-  return svg`<g class="overview ${g.dots ? 'is-crowded' : ''}">${recovery ? flights.draw(g, flying, obstacles, now) : nothing}
+  return svg`<g class="overview ${isCrowded(g) ? 'is-crowded' : ''}">${recovery ? flights.draw(g, flying, obstacles, now) : nothing}
     ${drawHints(g, stored)} ${guard([g, followed, layout], arrows)}
     <g aria-hidden="true">${ticks.map((request) => (isHere(request.node) ? drawOutcome(g, request) : nothing))}</g>
     ${gains.map((gain) => drawGain(g, gain, nameOf(gain.node), plateOf(gain.node)))}
@@ -114,9 +116,11 @@ export function drawSpotlight(
   const boxes = quorum
     ? drawQuorum({ ...quorum, replies, tints: g.tints }, textSize(g) * 0.85)
     : nothing;
+  const arrow = ({ from, to, look }: Spotlight['edges'][number]) =>
+    drawArrow(loop(g, from, to), look, g.dots ? 0.7 : g.k, isOverSocket(g, from, to));
   const outline = (node: number) =>
     svg`<path class="in-focus" transform="translate(${pt(nodeAt(g, node))})" d=${outlineOf(g, node, 5)} />`;
-  return svg`<g class="overview spotlight">${edges.map(({ from, to, look }) => drawEdge(g, from, to, look))}
+  return svg`<g class="overview spotlight">${edges.map(arrow)}
     ${marked.map(outline)}
     ${onRingOf(g, quorum?.nodes[0] ?? edges[0]?.from ?? marked[0] ?? 0, boxes)}</g>`;
 }

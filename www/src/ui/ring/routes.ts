@@ -1,6 +1,7 @@
 /** Bends the shop's arrows around the nodes, their envelopes and the large number. */
 
 import { edgeCurve } from './activity';
+import { isCrowded } from './beside';
 import { type Curve, type Geometry, nodeAt, nodeTurn, type Point, polar, split } from './geometry';
 import type { HintCount } from './hint-counts';
 import type { Size } from './placement';
@@ -30,11 +31,12 @@ function section(curve: Curve, from: number, to: number): Curve {
   return { a: start.at, c: start.r, b: end.at };
 }
 
-/** Neighbouring dots are so close that an arrow between them must swing far inwards to be seen. */
-function loop(g: Geometry, from: number, to: number, usual: Curve): Curve {
+/** Neighbours in a crowded ring are so close that an arrow between them must swing far inwards to be seen. */
+export function loop(g: Geometry, from: number, to: number): Curve {
   const turns = ((nodeTurn(g, to) - nodeTurn(g, from) + 1.5) % 1) - 0.5;
-  if (Math.abs(turns) > 0.15) return usual;
-  const depth = g.orbit * Math.min(0.95, 0.45 + 14 * Math.abs(turns));
+  if (Math.abs(turns) > 0.15 || !g.onCircle || g.split || !isCrowded(g))
+    return edgeCurve(g, from, to);
+  const depth = g.orbit * Math.min(0.95, 0.45 + 0.14 * Math.abs(turns) * g.nodes);
   const end = (node: number) => polar(nodeTurn(g, node), g.orbit - g.disc - 2);
   return { a: end(from), c: polar(nodeTurn(g, from) + turns / 2, g.orbit - depth), b: end(to) };
 }
@@ -43,7 +45,7 @@ function loop(g: Geometry, from: number, to: number, usual: Curve): Curve {
 export function route(g: Geometry, { hints, centre }: Obstacles, sender: number, to: End): Curve {
   const from: End = { node: sender };
   let best = { curve: edgeCurve(g, from.node, to.node), hidden: Infinity };
-  if (g.dots) return g.onCircle ? loop(g, sender, to.node, best.curve) : best.curve;
+  if (g.dots || (g.onCircle && isCrowded(g))) return loop(g, sender, to.node);
   const envelopeOf = ({ node, isHint }: End) =>
     hints.find((it) => isHint && it.holder === node && Math.hypot(it.x, it.y) < g.orbit);
   const placeOf = (end: End): Point => envelopeOf(end) ?? nodeAt(g, end.node);

@@ -11,6 +11,7 @@ import { figure } from '../../state/text';
 import type { KeyEntry } from '../mark-key';
 import { drawMarks } from '../marks';
 import { drawEdge } from './activity';
+import { isCrowded } from './beside';
 import { canReach } from './followed-request';
 import { type Geometry, nodeAt, nodeTurn, type Point, polar, shifted } from './geometry';
 
@@ -109,16 +110,16 @@ export function drawGossip(g: Geometry, { lines, tellings }: GossipPicture): SVG
     <g class="shop-tellings" aria-hidden="true">${repeat(tellings, ({ node }) => node, telling)}</g>`;
 }
 
-/** The width of a node's mark. Dots are so close that it has little more room than the dot. */
-export const markSize = (g: Geometry): number =>
-  g.dots
-    ? Math.max(9, Math.min(16, (2.2 * Math.PI * g.orbit) / g.nodes))
-    : Math.max(12, g.disc * 0.8);
+/** The width of a node's mark. In a crowded ring it has little more room than its node. */
+const markSize = (g: Geometry): number =>
+  isCrowded(g)
+    ? Math.max(10, Math.min(18, (2.3 * Math.PI * g.orbit) / g.nodes))
+    : Math.max(13, g.disc * 0.8);
 
-/** A mark stands inside a dot's circle, or on the corner of a disc that a request's tick leaves free. */
+/** A mark stands inside a crowded ring, or on the corner of a disc that a request's tick leaves free. */
 function markAt(g: Geometry, node: number): Point {
-  const turn = nodeTurn(g, node) + (g.dots ? 0.5 : g.onCircle ? 0.36 : 0.25);
-  return shifted(nodeAt(g, node), polar(turn, g.disc + markSize(g) * (g.dots ? 0.6 : 0.2)));
+  const [turn, offset] = isCrowded(g) ? [0.5, 0.6] : [g.onCircle ? 0.36 : 0.25, 0.2];
+  return shifted(nodeAt(g, node), polar(nodeTurn(g, node) + turn, g.disc + markSize(g) * offset));
 }
 
 export function drawNews(g: Geometry, { suspecting, knowing }: GossipPicture): unknown {
@@ -126,6 +127,6 @@ export function drawNews(g: Geometry, { suspecting, knowing }: GossipPicture): u
   const size = markSize(g);
   const places = (nodes: readonly number[]) => nodes.map((node) => markAt(g, node));
   const backing = drawMarks('running', places([...suspecting, ...knowing]), size * 1.45);
-  return svg`<g class="shop-news" aria-hidden="true">${g.dots ? nothing : backing}
+  return svg`<g class="shop-news" aria-hidden="true">${isCrowded(g) ? nothing : backing}
     ${drawMarks('suspected', places(suspecting), size)}${drawMarks('heartbeat', places(knowing), size * 0.9)}</g>`;
 }

@@ -14,6 +14,7 @@ import { drawDotLabels, namedNodes, placeLabels } from './dot-labels';
 import { FollowedRequest } from './followed-request';
 import { clockwise, type Geometry, isShown, nodeAt, pt, type Split, shifted } from './geometry';
 import { keyAt } from './key';
+import { LINE_LENGTH } from './key-room';
 import { MovingMessages } from './moving-messages';
 import { drawOverview, drawSpotlight } from './overview';
 import { boxAround } from './placement';
@@ -37,6 +38,8 @@ import type { Box } from './words';
 
 /** A narrower stage has no room for the key's explanations. */
 const FULL_KEY_PX = 610;
+/** The mean width of a character in the key. */
+const CHARACTER_PX = { phone: 6, wide: 6.8 };
 
 export class ShopLayer {
   readonly #follower = new FollowedRequest();
@@ -110,6 +113,10 @@ export class ShopLayer {
         hasDots: g.dots,
         showsGossip: isStaged ? undefined : showsGossip(ui),
         isBrief: g.width < FULL_KEY_PX * g.textScale,
+        lineLength: Math.min(
+          LINE_LENGTH,
+          g.width / (CHARACTER_PX[g.phone ? 'phone' : 'wide'] * g.textScale),
+        ),
         follower: this.#follower,
         sides: this.#sides,
         recovery: ui.recovery?.scene(),
@@ -170,11 +177,15 @@ export class ShopLayer {
     const twin = view && this.#secondKeyAt(g, view);
     const overview = view ? undefined : picture;
     const onRing = (ring: Geometry, isHere: (node: number) => boolean) => {
-      // An envelope names its holder.
-      const holders = new Set(overview?.hints.flatMap((it) => (it.count > 0 ? it.holder : [])));
+      // An envelope or a card names its holder.
+      const holders = new Set(
+        view && g.isSmall
+          ? view.holders.map(({ node }) => node)
+          : overview?.hints.flatMap((it) => (it.count > 0 ? it.holder : [])),
+      );
       const named = ring.dots && !(g.split && !view) ? namedNodes(run, ui).filter(isHere) : [];
       const unnamed = named.filter((node) => !holders.has(node));
-      const labels = placeLabels(ring, unnamed, nameOf, ring.onCircle && !view);
+      const labels = placeLabels(ring, unnamed, nameOf, !view && !g.split);
       const isSide = g.split !== undefined;
       return [
         overview

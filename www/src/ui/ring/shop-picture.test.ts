@@ -200,9 +200,10 @@ test('the key of a recovery counts the running nodes, and says who holds a hint'
   expect(key[0]).toMatchObject({ count: 12, text: 'nodes running', icons: { length: 3 } });
   expect(key[3]?.text).toBe('hints: writes that a badge’s node holds for E');
   const suffixes = (groups: typeof hints, orbit = 210) =>
-    placeHints({ nodes: 12, orbit, disc: 26 }, groups, (node) => run.nodeName(node)).map(
-      ({ suffix }) => suffix,
-    );
+    placeHints({ nodes: 12, orbit, disc: 26 }, groups, {
+      nameOf: (node) => run.nodeName(node),
+      namesTarget: true,
+    }).map(({ text }) => text.replace(/^\d+/, ''));
   expect(new Set(suffixes(hints))).toEqual(new Set([' for E']));
   expect(new Set(suffixes(hints, 150))).toEqual(new Set(['']));
   expect(suffixes([4, 5].map((target) => ({ holder: 0, target, count: 1 })))).toEqual(['']);

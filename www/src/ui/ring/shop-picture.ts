@@ -8,10 +8,11 @@ import { isUnderLoad, shoppersOf } from '../../state/shop/traffic';
 import type { Framing } from '../../state/teaching';
 import type { Spotlight } from '../../state/ui-state';
 import { ENTRIES_MAX, type KeyEntry } from '../mark-key';
-import { MARKS, type Mark } from '../marks';
+import type { Mark } from '../marks';
 import { type KeyChoice, stateEntries } from '../shop/key-states';
 import { drawable, type FollowedRequest, isAffected } from './followed-request';
 import type { Split } from './geometry';
+import { hasRoomFor, withoutHealthyKeys } from './key-room';
 import {
   hasFault,
   type LargeNumber,
@@ -44,6 +45,8 @@ export interface Viewing {
   /** Whether the switch Show gossip is on. Absent in a picture that shows neither gossip nor news. */
   showsGossip?: boolean;
   isBrief: boolean;
+  /** The characters that fit on a line of the key, if it is narrow. */
+  lineLength?: number;
   isCompared: boolean;
   follower: FollowedRequest;
   speed: number;
@@ -158,35 +161,12 @@ function numberOf(run: RunView, report: HealthReport, viewing: Viewing): LargeNu
   return largeNumber(run, report, spotlight ? 'story' : isCompared ? 'compared' : 'shop');
 }
 
-/** The characters that fit on a line of the key, and those that a mark, a count and a gap take. */
-const LINE_LENGTH = 84;
-const ENTRY_LENGTH = 8;
 /** The key keeps this room for a request's entry, so that it does not change with each request. */
 const REQUEST_ENTRY: KeyEntry = { marks: ['succeeded'], text: 'a write saved with a hint' };
 const BRIEF_REQUEST_ENTRY: KeyEntry = { ...REQUEST_ENTRY, text: 'a sloppy write' };
 
 /** Likewise for the single messages of a slowed shop. */
 const MESSAGES_ENTRY: KeyEntry = { marks: ['message'], text: ' '.repeat(45) };
-
-const lengthOf = ({ marks, icons, text = MARKS[marks[0]].name, further }: KeyEntry): number =>
-  ENTRY_LENGTH +
-  3 * ((icons ?? marks).length - 1) +
-  text.length +
-  (further ? lengthOf(further) : 0);
-
-function linesOf(entries: readonly KeyEntry[]): number {
-  let lines = 1;
-  let used = 0;
-  for (const entry of entries) {
-    const length = lengthOf(entry);
-    if (used + length > LINE_LENGTH) {
-      lines += 1;
-      used = 0;
-    }
-    used += length;
-  }
-  return lines;
-}
 
 /** At a higher speed, the lines would flicker. */
 const GOSSIP_SPEED_MAX = 2;
@@ -199,7 +179,7 @@ function gossipOf(
 ): GossipPicture | undefined {
   if (showsGossip === undefined || spotlight || hasCards) return undefined;
   if (speed > GOSSIP_SPEED_MAX) return gossipPicture(run, { hasLines: false, tellingsMax: 0 });
-  const tellingsMax = flights.length > 0 ? LINES_MAX / 4 : LINES_MAX;
+  const tellingsMax = LINES_MAX / (flights.length > 0 ? 4 : 2);
   return gossipPicture(run, { hasLines: showsGossip, tellingsMax });
 }
 
@@ -251,14 +231,14 @@ export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing
   const ofGossip =
     gossip && viewing.showsGossip && viewing.speed <= GOSSIP_SPEED_MAX ? [GOSSIP_ENTRY] : [];
   const fits = (...entries: KeyEntry[]): boolean =>
-    !viewing.isBrief && !spotlight && linesOf([...entries, ...ofGossip]) <= 2;
+    !viewing.isBrief && !spotlight && hasRoomFor([...entries, ...ofGossip]);
   const isBrief = !fits(...shortened(statesOf(false)), ...reserved);
   // The explanation of a hint is the last to go.
   const briefly = reserved.map((it) => (it === REQUEST_ENTRY ? BRIEF_REQUEST_ENTRY : it));
-  const states = statesOf(
-    isBrief,
-    isBrief && !fits(...shortened(statesOf(true, false)), ...briefly),
-  );
+  const all = statesOf(isBrief, isBrief && !fits(...shortened(statesOf(true, false)), ...briefly));
+  const hasRoom = (entries: KeyEntry[]): boolean =>
+    hasRoomFor([...shortened(entries), ...briefly, ...ofGossip], viewing.lineLength);
+  const states = !gossip || hasRoom(all) ? all : withoutHealthyKeys(all);
   // A ring whose key is full draws no request on top.
   const isStill =
     spotlight || hasCards || isRecovering || states.filter(isNeeded).length >= ENTRIES_MAX;
@@ -266,7 +246,9 @@ export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing
     ? { entries: spotlight ? storyEntries(spotlight) : [] }
     : activityOf(run, report, { ...viewing, isBrief });
   const key = [...states, ...entries];
-  const isFull = (spotlight ? key : key.filter(isNeeded)).length >= ENTRIES_MAX;
+  const isFull =
+    (spotlight ? key : key.filter(isNeeded)).length >= ENTRIES_MAX ||
+    (news !== undefined && run.snap?.answers?.requestSample !== undefined);
   const numbers = figures?.flatMap(({ name, outcomes }) =>
     outcomes ? sideNumber(name, outcomes) : [],
   );
@@ -277,6 +259,10 @@ export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing
     number: numberOf(run, report, viewing),
     sideNumbers: isCompared && numbers?.length ? numbers : undefined,
     gossip,
-    key: [...shortened(messages && !isFull ? [...key, messages] : key), ...ofGossip],
+    // Where gossip has no room in the key, its switch names it.
+    key: [
+      ...shortened(messages && !isFull ? [...key, messages] : key),
+      ...(hasRoom(states) ? ofGossip : []),
+    ],
   };
 }

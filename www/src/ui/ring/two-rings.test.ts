@@ -223,7 +223,7 @@ test('the key says that no key has moved, unless a node was removed', async () =
   await play(5000, EAST_CUT_OFF);
   expect(key()).toMatch(/^[^,]*, still owns its keys: none has moved,no message crosses,hints/);
   await play(1000, kill('A'));
-  expect(key()).toMatch(/^,other side: no key moved,,hints(,|$)/);
+  expect(key()).toMatch(/^,other side: no key moved,,hints: writes kept for other nodes(,|$)/);
   await play(8000, { leave: { node: 'E' } });
   expect(key()).not.toContain('moved');
 });

@@ -84,3 +84,46 @@ fn requests_reveal_a_failure_and_without_them_only_heartbeats_do() {
     assert_eq!(evidence("gossip", 0), [(LearnedBy::OldHeartbeat, None); 11]);
     assert_eq!(evidence("local", 0), []);
 }
+
+#[test]
+fn news_counts_as_a_greeting_exactly_if_its_digest_was_sent_outside_a_round_of_gossip() {
+    let mut seen = Vec::new();
+    for seed in 0..8 {
+        let script = [
+            json!({ "at_ms": 0, "chance": format!("seed {seed}") }),
+            json!({ "at_ms": 3_000, "crash": { "node": "E" } }),
+            json!({ "at_ms": 12_000, "restart": { "node": "E" } }),
+            json!({ "at_ms": 15_000, "join": { "name": "M", "zone": "West", "via": "D" } }),
+        ];
+        let profile = ["paper", "production"][seed % 2];
+        let mut world = shop_with(json!({ "profile": profile }), &script);
+        world.run_to(at(21_000), u64::MAX);
+        let joins = of_kind(&world, 12, NewsKind::Join);
+        for learning in joins.into_iter().chain(of_kind(&world, 4, NewsKind::Recovery)) {
+            let pair = |a: NodeId, b: NodeId| {
+                learning
+                    .from
+                    .is_some_and(|from| [(a.0, b.0), (b.0, a.0)].contains(&(learning.node, from)))
+            };
+            let mut earlier = world.log().newest().filter(|it| it.at.as_ms_f64() <= learning.at_ms);
+            let was_greeting = earlier.find_map(|event| match event.what {
+                What::Noticed { node, notice: Notice::Greets { to } } if pair(node, to) => {
+                    Some(true)
+                }
+                What::Noticed { node, notice: Notice::GossipRound { with } }
+                    if pair(node, with) =>
+                {
+                    Some(false)
+                }
+                _ => None,
+            });
+            assert_eq!(
+                learning.is_greeting,
+                was_greeting == Some(true),
+                "seed {seed}: {learning:?}"
+            );
+            seen.push(was_greeting);
+        }
+    }
+    assert!(seen.contains(&Some(true)) && seen.contains(&Some(false)));
+}
