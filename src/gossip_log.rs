@@ -37,6 +37,7 @@ const SAMPLE_MS: f64 = 2_000.0;
 pub(crate) enum Detail {
     Events,
     /// The latest rounds of gossip that were answered.
+    #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]
     Exchanges,
     /// The table of heartbeats, and all recent exchanges.
     Tables,

@@ -4,6 +4,7 @@ use crate::api::actions::RunAction;
 use crate::api::gossip::GossipExchange;
 use crate::api::news::NewsSpread;
 use crate::base::id::NodeId;
+use crate::base::time::Instant;
 use crate::describe::kind::MessageKind;
 use crate::observer::news::{self, Knowledge};
 use crate::protocol::message::Notice;
@@ -13,7 +14,7 @@ use crate::sim::world::World;
 /// Returns the rounds of gossip of the last `span_ms` whose digest has arrived, oldest first.
 pub fn exchanges(world: &World, span_ms: f64) -> Vec<GossipExchange> {
     let now_ms = world.now().as_ms_f64();
-    let mut arrived: Vec<(NodeId, NodeId)> = Vec::new();
+    let mut arrived: Vec<(NodeId, NodeId, Instant)> = Vec::new();
     let mut exchanges = Vec::new();
     for event in world.log().newest() {
         let began_ms = event.at.as_ms_f64();
@@ -22,13 +23,12 @@ pub fn exchanges(world: &World, span_ms: f64) -> Vec<GossipExchange> {
         }
         match event.what {
             What::Delivered(ref hop) if hop.kind == MessageKind::GossipDigest => {
-                arrived.push((hop.from, hop.to));
+                let sent = event.cause.and_then(|cause| world.log().get(cause));
+                arrived.extend(sent.map(|sent| (hop.from, hop.to, sent.at)));
             }
-            What::Noticed { node, notice: Notice::Greets { to } } => {
-                take(&mut arrived, (node, to));
-            }
+            // A greeting is a digest too, but has no such notice.
             What::Noticed { node, notice: Notice::GossipRound { with } }
-                if take(&mut arrived, (node, with)) =>
+                if arrived.contains(&(node, with, event.at)) =>
             {
                 let (from, to, age_ms) = (node.0, with.0, now_ms - began_ms);
                 exchanges.push(GossipExchange { from, to, age_ms, began_ms, is_greeting: false });
@@ -40,25 +40,22 @@ pub fn exchanges(world: &World, span_ms: f64) -> Vec<GossipExchange> {
     exchanges
 }
 
-/// Removes the earliest digest between two nodes, and returns whether there was one.
-fn take(arrived: &mut Vec<(NodeId, NodeId)>, ends: (NodeId, NodeId)) -> bool {
-    arrived.iter().rposition(|&it| it == ends).map(|index| arrived.remove(index)).is_some()
-}
-
 /// Returns which nodes know the latest news, if there is any.
 pub fn news_spread(world: &World, actions: &[RunAction]) -> Option<NewsSpread> {
     let number_of = |name: &str| {
         (0..world.node_count() as u32).find(|&node| world.setup().name(NodeId(node)) == name)
     };
-    let topic = news::topic(actions, world.now().as_ms_f64(), number_of)?;
+    let now_ms = world.now().as_ms_f64();
     let running = world.participants().filter(|&node| world.machine(node).is_up());
-    Some(news::spread(&topic, running.map(|node| node.0), |node, about| {
+    let running: Vec<u32> = running.map(|node| node.0).collect();
+    let topics = news::topics(actions, now_ms, number_of);
+    news::latest(&topics, now_ms, &running, |kind, node, about| {
         let mut learnings = world.learnings(NodeId(about)).iter();
         Knowledge {
             is_suspecting: world
                 .view(NodeId(node))
                 .is_some_and(|view| view.is_suspected(NodeId(about))),
-            learning: learnings.find(|it| it.node == node && it.kind == topic.kind).copied(),
+            learning: learnings.find(|it| it.node == node && it.kind == kind).copied(),
         }
-    }))
+    })
 }

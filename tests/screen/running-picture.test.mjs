@@ -151,6 +151,12 @@ describe.each([
         .flatMap((lines, i) => lines.filter((it) => it.age_ms < 1000).map((it) => isKept(it, i)));
       expect(young.filter(Boolean).length).toBeGreaterThan(0.9 * young.length);
 
+      // None appears only for its last moments.
+      const isNew = (line, i) =>
+        !frames[i].some(({ from, began_ms }) => from === line.from && began_ms === line.began_ms);
+      const fresh = frames.slice(1).flatMap((lines, i) => lines.filter((line) => isNew(line, i)));
+      expect(Math.max(...fresh.map(({ age_ms }) => age_ms))).toBeLessThan(800);
+
       expect(pictureOf(shop).key).toContain('gossip');
       expect(pictureOf(shop, false)).toMatchObject({ lines: [] });
       expect(pictureOf(shop, false).key).not.toContain('gossip');

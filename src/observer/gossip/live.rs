@@ -16,9 +16,8 @@ const WATCH_MS: f64 = 15_000.0;
 const WATCHES_MAX: usize = 8;
 /// A query has only the latest watches, which leaves room for those of other observers.
 const ASKED_MAX: usize = 4;
-/// The most nodes that are asked for their exchanges at a time, and how long their turn lasts.
+/// The most nodes that are asked for their exchanges in one round of polls.
 const SAMPLED_MAX: usize = 24;
-const TURN_MS: f64 = 1_000.0;
 
 #[derive(Clone, Copy)]
 struct Cursor {
@@ -46,6 +45,8 @@ pub struct LiveGossip {
     /// The running picture needs every node's news, and a sample of the exchanges.
     pub wants_news: bool,
     pub wants_sample: bool,
+    /// How many reports have arrived.
+    reports: usize,
     cursors: Map<u32, Cursor>,
     /// By the node that the events are about.
     records: Map<u32, Record>,
@@ -97,18 +98,22 @@ impl LiveGossip {
             incarnation: cursor.map_or(0.0, |it| it.incarnation),
             from_event: cursor.map_or(0, |it| it.next_event),
             has_tables: self.wants_tables,
-            has_exchanges: self.wants_sample && self.is_sampled(node, now_ms),
+            has_exchanges: self.wants_sample && self.is_sampled(node),
         })
     }
 
-    /// The nodes that have reported take turns, in groups that are spread over all of them.
-    fn is_sampled(&self, node: u32, now_ms: f64) -> bool {
-        let groups = self.cursors.len().div_ceil(SAMPLED_MAX);
-        let turn = (now_ms / TURN_MS) as usize;
-        self.cursors.keys().position(|&it| it == node).is_some_and(|at| (at + turn) % groups == 0)
+    /// The nodes that have reported take turns, in groups that are spread over all of them. A turn
+    /// lasts for one round of polls, whatever their interval.
+    fn is_sampled(&self, node: u32) -> bool {
+        let nodes = self.cursors.len();
+        let place = self.cursors.keys().position(|&it| it == node);
+        place.is_some_and(|at| {
+            (at + self.reports / nodes).is_multiple_of(nodes.div_ceil(SAMPLED_MAX))
+        })
     }
 
     pub fn on_report(&mut self, node: u32, mut report: GossipReport, poll: &Poll) {
+        self.reports = self.reports.wrapping_add(1);
         let before = self.cursors.get(&node).copied();
         let same = before.filter(|it| it.incarnation == poll.incarnation);
         let offset_ms =
@@ -150,11 +155,12 @@ impl LiveGossip {
     pub fn news_spread(&self, faults: &Faults, now_ms: f64) -> Option<NewsSpread> {
         let (members, all) = (&faults.members, &faults.members.all);
         let index_of = |name: &str| all.iter().position(|it| it.name == name).map(|at| at as u32);
-        let topic = news::topic(&faults.history.actions, now_ms, index_of)?;
-        let running = (0..all.len() as u32).filter(|&node| all[node as usize].is_up());
-        Some(news::spread(&topic, running, |node, about| {
+        let running: Vec<u32> =
+            (0..all.len() as u32).filter(|&it| all[it as usize].is_up()).collect();
+        let topics = news::topics(&faults.history.actions, now_ms, index_of);
+        news::latest(&topics, now_ms, &running, |kind, node, about| {
             let id = |index: u32| all[index as usize].id;
-            let known = self.observer.knowledge(id(node), id(about), topic.kind);
+            let known = self.observer.knowledge(id(node), id(about), kind);
             let learning = known.learning.map(|it| Learning {
                 node,
                 about,
@@ -162,7 +168,7 @@ impl LiveGossip {
                 ..it
             });
             Knowledge { learning, ..known }
-        }))
+        })
     }
 
     /// Returns the opinion of each running node but the subject.
@@ -186,15 +192,17 @@ mod tests {
             for node in 0..nodes {
                 gossip.cursors.insert(node * 7, cursor);
             }
-            let asked_at = |gossip: &LiveGossip, second: u32| -> Vec<u32> {
-                let query = |node: u32| gossip.query(node * 7, f64::from(second) * 1e3).unwrap();
-                (0..nodes).filter(|&node| query(node).has_exchanges).collect()
+            let next_round = |gossip: &mut LiveGossip| -> Vec<u32> {
+                let is_asked = |node: &u32| gossip.query(node * 7, 0.0).unwrap().has_exchanges;
+                let asked = (0..nodes).filter(is_asked).collect();
+                gossip.reports += nodes as usize;
+                asked
             };
-            let turns: Vec<Vec<u32>> = (0..5).map(|second| asked_at(&gossip, second)).collect();
+            let turns: Vec<Vec<u32>> = (0..5).map(|_| next_round(&mut gossip)).collect();
             assert!(turns.iter().all(|turn| (1..=24).contains(&turn.len())), "{turns:?}");
             assert!((0..nodes).all(|node| turns.concat().contains(&node)), "{turns:?}");
             gossip.wants_sample = false;
-            assert!(asked_at(&gossip, 0).is_empty());
+            assert!(next_round(&mut gossip).is_empty());
         }
     }
 }

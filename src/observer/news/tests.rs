@@ -15,8 +15,12 @@ fn action(kind: ActionKind, node: &str, from_ms: f64, to_ms: Option<f64>) -> Run
     }
 }
 
+fn number_of(name: &str) -> Option<u32> {
+    "ABCD".find(name).map(|index| index as u32)
+}
+
 fn topic_at(actions: &[RunAction], now_ms: f64) -> Option<(NewsKind, Vec<u32>)> {
-    let topic = topic(actions, now_ms, |name| "ABCD".find(name).map(|index| index as u32))?;
+    let topic = topics(actions, now_ms, number_of).into_iter().next()?;
     Some((topic.kind, topic.about))
 }
 
@@ -45,5 +49,35 @@ fn the_topic_is_the_latest_restarts_or_joins_and_then_whoever_is_still_down() {
     actions.push(action(Leave, "A", 67_000.0, None));
     assert_eq!(topic_at(&actions, 68_000.0), None);
     actions.push(action(Join, "D", 70_000.0, None));
-    assert_eq!(topic(&actions, 71_000.0, |_| Some(3)).map(|it| it.since_ms), Some(67_000.0));
+    assert_eq!(topics(&actions, 71_000.0, number_of)[0].since_ms, 65_000.0);
+}
+
+#[test]
+fn a_restart_that_is_no_news_gives_way_to_a_lasting_failure() {
+    let actions = [
+        action(ActionKind::Kill, "A", 1_000.0, Some(1_500.0)),
+        action(ActionKind::Kill, "B", 1_000.0, None),
+    ];
+    let kind_at = |now_ms, is_suspecting, trusted_ms: Option<f64>| {
+        let by = crate::api::news::LearnedBy::Probe;
+        let spread =
+            latest(&topics(&actions, now_ms, number_of), now_ms, &[0, 2], |kind, node, about| {
+                let at_ms = trusted_ms.filter(|_| kind == NewsKind::Recovery);
+                let learning = at_ms.map(|at_ms| Learning {
+                    at_ms,
+                    node,
+                    kind,
+                    about,
+                    by,
+                    from: None,
+                    is_greeting: false,
+                });
+                Knowledge { is_suspecting, learning }
+            });
+        spread.map(|it| it.kind)
+    };
+    assert_eq!(kind_at(2_000.0, false, None), Some(NewsKind::Failure));
+    assert_eq!(kind_at(2_000.0, true, None), Some(NewsKind::Recovery));
+    assert_eq!(kind_at(3_000.0, false, Some(2_000.0)), Some(NewsKind::Recovery));
+    assert_eq!(kind_at(9_000.0, false, Some(2_000.0)), Some(NewsKind::Failure));
 }

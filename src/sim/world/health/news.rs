@@ -59,7 +59,8 @@ impl NewsTable {
         }
     }
 
-    /// A greeting is the same message as gossip, so only its sender's notice tells them apart.
+    /// A greeting is the same message as gossip, so only its sender's notice tells them apart. If
+    /// two exchanges of one pair overlap, the later one counts.
     fn on_exchange(&mut self, caller: NodeId, peer: NodeId, is_greeting: bool) {
         let last = caller.max(peer).index();
         if last >= NODES_MAX || !is_greeting && last >= self.greeted.len() {

@@ -32,12 +32,15 @@ export interface GossipPicture {
   tellings: Learning[];
 }
 
-/** Keeps the first exchange of each slot of time, so that a line stays once it is drawn. */
+/** Keeps the first exchange of each slot of time. It ages with its slot, so that none takes its place. */
 export function sampleOf(exchanges: readonly GossipExchange[], most: number): GossipExchange[] {
+  const slot_ms = LINE_MS / most;
   const slots = new Map<number, GossipExchange>();
   for (const exchange of exchanges) {
-    const slot = Math.floor(((exchange.began_ms ?? 0) * most) / LINE_MS);
-    if (!slots.has(slot) && exchange.age_ms < LINE_MS) slots.set(slot, exchange);
+    const { began_ms = 0 } = exchange;
+    const slot = Math.floor(began_ms / slot_ms);
+    const age_ms = exchange.age_ms + began_ms - slot * slot_ms;
+    if (!slots.has(slot) && age_ms < LINE_MS) slots.set(slot, { ...exchange, age_ms });
   }
   return [...slots.values()].slice(-most);
 }

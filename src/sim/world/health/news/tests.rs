@@ -100,22 +100,40 @@ fn news_counts_as_a_greeting_exactly_if_its_digest_was_sent_outside_a_round_of_g
         world.run_to(at(21_000), u64::MAX);
         let joins = of_kind(&world, 12, NewsKind::Join);
         for learning in joins.into_iter().chain(of_kind(&world, 4, NewsKind::Recovery)) {
-            let pair = |a: NodeId, b: NodeId| {
-                learning
-                    .from
-                    .is_some_and(|from| [(a.0, b.0), (b.0, a.0)].contains(&(learning.node, from)))
+            let is_it = |event: &LogEvent| match event.what {
+                What::Noticed { node, notice: Notice::MemberJoined { node: about } }
+                | What::Noticed { node, notice: Notice::Trusts { node: about, .. } } => {
+                    (node.0, about.0, event.at.as_ms_f64())
+                        == (learning.node, learning.about, learning.at_ms)
+                }
+                _ => false,
             };
-            let mut earlier = world.log().newest().filter(|it| it.at.as_ms_f64() <= learning.at_ms);
-            let was_greeting = earlier.find_map(|event| match event.what {
-                What::Noticed { node, notice: Notice::Greets { to } } if pair(node, to) => {
-                    Some(true)
-                }
-                What::Noticed { node, notice: Notice::GossipRound { with } }
-                    if pair(node, with) =>
-                {
-                    Some(false)
-                }
+            let log = world.log();
+            let mut chain =
+                std::iter::successors(log.newest().find(|it| is_it(it)), |it| log.get(it.cause?));
+            let digest = chain.find_map(|event| match &event.what {
+                What::Sent(hop) if hop.kind == MessageKind::GossipDigest => Some((event.at, hop)),
                 _ => None,
+            });
+            let is_recent_call = |event: &&LogEvent| match (&event.what, digest) {
+                (What::Sent(hop), Some((_, call))) if hop.kind == MessageKind::GossipDigest => {
+                    [(hop.from, hop.to), (hop.to, hop.from)].contains(&(call.from, call.to))
+                        && (0.0..200.0).contains(&(learning.at_ms - event.at.as_ms_f64()))
+                }
+                _ => false,
+            };
+            // Of two exchanges that overlap, the later one counts. A greeting's probe can be answered first.
+            let is_of_probe = learning.from.is_some() && digest.is_none();
+            if is_of_probe || log.newest().filter(is_recent_call).count() > 1 {
+                continue;
+            }
+            let was_greeting = digest.filter(|_| learning.from.is_some()).map(|(at, hop)| {
+                !log.newest().any(|event| match event.what {
+                    What::Noticed { node, notice: Notice::GossipRound { with } } => {
+                        (event.at, node, with) == (at, hop.from, hop.to)
+                    }
+                    _ => false,
+                })
             });
             assert_eq!(
                 learning.is_greeting,
