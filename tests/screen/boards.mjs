@@ -55,7 +55,7 @@ export const BOARDS = {
     let tab = await openBoard();
     const config = { ...NEW_WHITEBOARD.config, versioning };
     if (versioning) await restoreWhiteboard(tab.app, { ...NEW_WHITEBOARD, config }, 1000);
-    await tab.board.reshape({ n });
+    await tab.board.setN(n);
     await visit({
       get board() {
         return tab.board;

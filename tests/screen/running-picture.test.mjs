@@ -262,3 +262,28 @@ test('without requests, only old heartbeats tell of a failure', () =>
     expect(said).toContain('E is down. Old heartbeats in gossip told the others.');
     expect(said).not.toMatch(/Timeouts/);
   }));
+
+test('the replay of a real recovery spreads its news again, from the node that really told it', () =>
+  withShop({}, async (one) => {
+    const { ring, world } = one;
+    const act = async (command, ms) => {
+      await one.run('act', () => one.shop.act([command]));
+      await world.scheduler.pass(ms);
+    };
+    await shown(one, 'Kill E');
+    // After a removal, a node's index differs from its id.
+    await act({ leave: { node: 'B' } }, 30_000);
+    await act(kill('E'), 15_000);
+    await act(restart('E'), 0);
+    await shown(one, 'Skip to the end');
+    const { run } = ring;
+    const frames = [];
+    while (ring.recovery.showing) {
+      frames.push({ ...pictureOf(one), now: run.snap.now });
+      await world.scheduler.pass(100);
+    }
+    const tellers = frames.flatMap(({ tellings }) => tellings.filter((it) => it.is_greeting));
+    expect(new Set(tellers.map(({ from }) => run.nodeName(from)))).toEqual(new Set(['E']));
+    for (const { news, now } of frames)
+      expect(news?.informed.filter(({ at_ms }) => at_ms > now) ?? []).toEqual([]);
+  }));

@@ -160,8 +160,9 @@ class Walker {
       [1, () => page.run('quorum', setQuorum)],
       [isWhole ? 1 : 0, anew(page.reload)],
       [isWhole && mayGrow && page.closeTab ? 2 : 0, anew(page.closeTab, 'unknown')],
-      [ring.history ? 1 : 0, anew(() => board.undo())],
-      [ring.history && !isCut ? 1 : 0, anew(() => board.reshape({ nodes: rng.pick([3, 5, 8]) }))],
+      [ring.history ? 1 : 0, anew(() => board.go('undo'))],
+      [ring.history ? 1 : 0, anew(() => board.go('redo'))],
+      [ring.history && !isCut ? 1 : 0, anew(() => board.setN(rng.pick([2, 3, 4])))],
     ]);
   }
 

@@ -1,9 +1,8 @@
 // What only the whiteboard on real hosts has. `walk.test.mjs` has the random walk.
 
 import { beforeAll, expect, test } from 'vitest';
-import WHITEBOARD from '../../www/content/whiteboard.json';
 import { ARROW_MS } from '../../www/src/live/observing/exchanges';
-import { resized } from '../../www/src/ports/simulated/reshape';
+import { newWhiteboard } from '../../www/src/ports/simulated/founders';
 import { plainText } from '../../www/src/state/node-marks';
 import { turnsOf } from '../../www/src/ui/ring/turns';
 import { loadModule } from '../stack/world.mjs';
@@ -31,7 +30,9 @@ test('nodes stand where the simulator has them, through joins and removals', () 
   withBoard({}, async (one, board) => {
     const expectOnCircle = () => {
       const { ring } = board.ring.run.snap;
-      const simulated = new Map(resized(WHITEBOARD, 12).map((it) => [it.name, it.tokens[0]]));
+      const simulated = new Map(
+        newWhiteboard(12).config.nodes.map((it) => [it.name, it.tokens[0]]),
+      );
       expect(ring.partitions).toBe(ring.nodes.length);
       const positions = turnsOf(ring).map((turn) => Math.floor(turn * 4096));
       expect(positions).toEqual(board.members.map((name) => simulated.get(name)));

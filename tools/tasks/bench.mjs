@@ -40,6 +40,7 @@ const BENCHMARKS = {
   'live-faults': { needs: [ensurePage] },
   'live-start': { needs: [ensurePage], flags: ['browser', 'nodes'] },
   'live-recovery': { needs: [ensurePage] },
+  whiteboard: { needs: [ensurePage] },
   hundred: { needs: [ensurePage], flags: ['baseline', 'runs', 'nodes'] },
   gossip: { needs: [ensurePage], flags: ['nodes'] },
   cloudflare: { needs: [ensureQuickPage] },

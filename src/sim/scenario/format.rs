@@ -1,6 +1,7 @@
 //! The scenario format, type by type as it stands in the JSON. Names are still text here;
 //! the module `script` gives them meaning.
 
+use super::board::BoardForm;
 use super::guide::GuideForm;
 use super::labels::Labels;
 use crate::settings::bad_input::BadInput;
@@ -45,6 +46,8 @@ object! {
         /// The numbers to show in place of positions of `hash_space`, such as {"512": "1/8"}.
         /// They do not affect the run.
         position_labels: Option<Labels> = default,
+        /// The state of the whiteboard from which the run was saved. The simulator ignores it.
+        board: Option<BoardForm> = default,
     }
 }
 

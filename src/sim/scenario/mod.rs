@@ -3,6 +3,7 @@
 //! Reading goes in two steps. [`mod@format`] gives the JSON its shape; here names get their
 //! meaning, and what contradicts itself is refused. Every refusal says path, found and allowed.
 
+mod board;
 pub mod format;
 mod guide;
 mod labels;

@@ -101,6 +101,14 @@ export class Whiteboard {
     await within.getByRole('combobox', { name, exact: true }).selectOption(option);
   }
 
+  /** Starts a new simulated board of this many nodes. */
+  async startOver(nodes: number): Promise<void> {
+    await this.press('Start over');
+    await this.choose(this.page, 'Nodes', `${nodes}`);
+    await this.press('Start a new board');
+    await expect(this.page.locator('.ring .node')).toHaveCount(nodes);
+  }
+
   async via(client: Client, node: string): Promise<void> {
     await this.show(client);
     await this.choose(this.card(client), 'via', node);

@@ -99,15 +99,15 @@ test('eight keys, a removal and twelve nodes stay legible, also after a reload',
   await expect(board.caption).toContainText(/E leaves the ring\..* zebra/);
   expect(await board.placeOf(board.node('A'))).toEqual(place);
   await expectLegible(page, 'removal');
-  await board.choose(page, 'Nodes', '12');
-  await expect(board.caption).toContainText('replayed on it, except the removal of E.');
+  await board.startOver(12);
+  await board.send('Ann', 'Put', 'write of cart:ann');
   await board.press('R = 3');
   await page.reload();
   await expect(board.button('R = 3')).toHaveAttribute('aria-pressed', 'true');
   await expect(board.card('Ann')).toContainText('Saved');
   expect((await board.placeOf(board.node('L'))).radius).toBe(place.radius);
   await expectLegible(page, 'twelve-nodes');
-  await board.press('Start over');
+  await board.startOver(6);
   await expect(board.table.getByRole('rowheader')).toHaveText([CART]);
   await expect(board.button('R = 2')).toHaveAttribute('aria-pressed', 'true');
 });

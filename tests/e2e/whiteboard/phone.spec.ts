@@ -32,7 +32,7 @@ test('the switch, W, a node’s whole menu and the letters of nine nodes are in 
   await expect(page.locator('.node-menu button').last()).toBeInViewport({ ratio: 1 });
   await page.keyboard.press('Escape');
 
-  await board.choose(page, 'Nodes', '9');
+  await board.startOver(9);
   await board.press('Partition…');
   const form = page.getByRole('form', { name: 'Partition' });
   for (const name of 'ABCD') await board.button(name, form).click();

@@ -33,7 +33,7 @@ test('the header leads there, and a link, the views and the settings keep the wh
   await board.expectTruePicture('apple', { B: 'current', C: 'current', D: 'current' });
   await board.button('Settings').click();
   await page.getByRole('dialog').getByLabel('quorum').selectOption('strict');
-  await board.button('Replay my actions').click();
+  await board.button('Apply').click();
   await expect(page.getByRole('dialog')).toHaveCount(0);
   await expect(board.card('Ann')).toBeVisible();
   expect(JSON.parse(await face(page, (it) => it.scenario())).config.quorum).toBe('strict');
@@ -108,13 +108,13 @@ test('a copy keeps its way back after Start over, and leaves the visitor’s own
   await board.type('Ann', 'Key', 'mine');
   await board.send('Ann', 'Put', 'write of mine');
   await board.choose(page, 'N', '1');
-  await expect(board.caption).toContainText('now has N = 1');
+  await expect(board.caption).toContainText('replayed with N = 1');
   await page.goto('/?lesson=2&step=3');
   await expect(page.locator('.app')).toHaveAttribute('aria-busy', 'false');
   await board.button('Whiteboard').click();
   await board.type('Ann', 'Key', 'apple');
   await board.send('Ann', 'Put', 'write of apple');
-  await board.button('Start over').click();
+  await board.startOver(6);
   await expect(board.caption).toContainText('The key cart:ann belongs on');
   for (const client of ['Ann', 'Bob'] as const)
     await expect(board.card(client).getByLabel('Key')).toHaveValue('cart:ann');

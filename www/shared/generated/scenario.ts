@@ -64,6 +64,10 @@ export interface Scenario {
   position_labels?: {
     [k: string]: string;
   } | null;
+  /**
+   * The state of the whiteboard from which the run was saved. The simulator ignores it.
+   */
+  board?: BoardForm | null;
 }
 /**
  * The ring's settings. Omitted settings take their defaults.
@@ -1396,4 +1400,40 @@ export interface PuzzleForm {
    * Which setting defends the ring, and what it costs.
    */
   defence?: string | null;
+}
+export interface BoardForm {
+  /**
+   * The moment at which the board opens.
+   */
+  at_ms: number;
+  /**
+   * The R of the next read, if it is not the ring's.
+   */
+  r?: number | null;
+  /**
+   * The W of the next write, if it is not the ring's.
+   */
+  w?: number | null;
+  /**
+   * The selected key.
+   */
+  key?: string | null;
+  cards?: CardForm[] | null;
+  /**
+   * The entries of the script at which a step of Undo begins, counted from 0. By default,
+   * each entry is one.
+   */
+  gestures?: number[] | null;
+}
+/**
+ * The fields of one client's card.
+ */
+export interface CardForm {
+  client: string;
+  key: string;
+  value: string;
+  /**
+   * Empty for the card's usual node.
+   */
+  via: string;
 }

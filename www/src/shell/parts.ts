@@ -226,7 +226,7 @@ export class Parts {
     this.download.stop();
     this.experiments.close();
     this.views.stop();
-    this.modes.whiteboard.loaded?.figure?.stop();
+    this.modes.whiteboard.loaded?.stop();
     this.door.stop();
     this.time.detach();
     this.app.actions.stop();

@@ -8,17 +8,23 @@ import { startsClients } from '../engine/actions';
 import type { OpView } from '../engine/types';
 import { checksBox } from '../features/checks/checks';
 import { Board } from '../features/whiteboard/board';
+import { BoardList, titleOf } from '../features/whiteboard/board-list';
 import { ringControls } from '../features/whiteboard/controls';
+import { differencesPanel } from '../features/whiteboard/differences';
 import { BoardFigure } from '../features/whiteboard/figure';
 import { insidePanel } from '../features/whiteboard/inside';
 import { BoardScreen, styles } from '../features/whiteboard/screen';
 import { storesTable } from '../features/whiteboard/stores';
 import { simulatedPort } from '../ports/simulated/port';
+import type { Direction } from '../state/board-steps';
 import { CART } from '../state/content/scenarios';
+import { keyOf } from '../state/key-press';
 import type { Clicker, KeyPress } from '../state/keys';
 import { isWhiteboard } from '../state/layout';
+import { type StoredBoard, storedBoards } from '../state/stored-boards';
 import { pressNext } from '../state/ways';
 import { originOf } from '../state/whiteboard-origin';
+import { openBoardFile } from '../state/whiteboard-runs';
 import { adopt } from '../ui/adopt';
 import type { Screen, Tool, Widgets } from '../ui/mode';
 import { withDiscs } from '../ui/node-tag';
@@ -29,11 +35,25 @@ import type { Parts } from './parts';
 import { runButton, settingsButton, switchOf } from './ring-header';
 import ownStyles from './whiteboard.css?inline';
 
+const TEXT_FIELDS = 'input:not([type=range], [type=checkbox]), textarea, [contenteditable=true]';
+
+function directionOf(event: KeyboardEvent): Direction | undefined {
+  if (!(event.ctrlKey || event.metaKey) || event.altKey) return undefined;
+  const key = keyOf(event).toLowerCase();
+  if (key === 'z') return event.shiftKey ? 'redo' : 'undo';
+  return key === 'y' && !event.shiftKey ? 'redo' : undefined;
+}
+
 export class SimulatedWhiteboard {
   /** Present while the whiteboard's own ring is on the stage. */
   figure: BoardFigure | undefined;
   readonly #board: Board;
   readonly #screen: BoardScreen;
+  readonly #port: ReturnType<typeof simulatedPort>;
+  readonly #boards: BoardList;
+  readonly #listeners = new AbortController();
+  /** The stored board that a new one offers to continue, and the place for which it was looked up. */
+  #last: { asked: object; board?: StoredBoard } | undefined;
   #hasTimeline = false;
   /** Whether the inspector, the checks and the loads are unfolded. */
   #hasInspector = false;
@@ -46,7 +66,20 @@ export class SimulatedWhiteboard {
     private readonly isShown: () => boolean,
   ) {
     const { app, host } = parts;
-    this.#board = new Board(simulatedPort(app), { isOpening: () => parts.router.isBusy });
+    const port = simulatedPort(app);
+    this.#port = port;
+    this.#boards = new BoardList({
+      openId: () => port.history?.storedAs?.id,
+      open: (board) => this.#open(board),
+      onDelete: () => port.history?.storeAgain(),
+      changed: () => app.ui.changed(),
+    });
+    const { signal } = this.#listeners;
+    const storeMoment = (): void => port.history?.storeMoment();
+    window.addEventListener('pagehide', storeMoment, { signal });
+    document.addEventListener('visibilitychange', storeMoment, { signal });
+    (app.ui.isWhole ? window : host).addEventListener('keydown', this.#undoKeys, { signal });
+    this.#board = new Board(port, { isOpening: () => parts.router.isBusy });
     this.#screen = new BoardScreen(this.#board);
     adopt(host.shadowRoot, styles + ownStyles);
     app.ui.on('change', this.#changed);
@@ -54,6 +87,55 @@ export class SimulatedWhiteboard {
     app.playback.drawers.add((real) => this.figure?.draw(real));
     this.#changed();
   }
+
+  stop(): void {
+    this.#port.history?.storeMoment();
+    this.#listeners.abort();
+    this.figure?.stop();
+  }
+
+  /** The header's button. An embedded whiteboard keeps no boards. */
+  boardsButton(): TemplateResult | typeof nothing {
+    return this.#port.history?.storesBoards ? this.#boards.button() : nothing;
+  }
+
+  #open({ file, id, stamp }: StoredBoard): void {
+    const { app } = this.parts;
+    const { history } = this.#port;
+    if (history?.storedAs?.id === id && history.storedAs.stamp === stamp) return;
+    history?.storeMoment();
+    app.ui.guard(openBoardFile(app, file, { id, stamp }));
+  }
+
+  /** Says that the board could not be stored, or offers the last one in place of an untouched new one. */
+  #offer(): unknown {
+    const { app } = this.parts;
+    const { history } = this.#port;
+    if (history?.isUnstored) {
+      return html`<span role="alert">This board is not kept: the browser’s storage is full or denied.</span>
+        ${this.#boards.button()}`;
+    }
+    const isNew = history?.storesBoards && !history.can('undo') && !history.can('redo');
+    if (!isNew || history.storedAs || originOf(app) || this.parts.router.isBusy) return nothing;
+    if (this.#last?.asked !== app.ui.asked)
+      this.#last = { asked: app.ui.asked, board: storedBoards()[0] };
+    const { board } = this.#last;
+    const open = () =>
+      this.#open(storedBoards().find(({ id }) => id === board?.id) ?? (board as StoredBoard));
+    return board
+      ? html`<button class="quiet board-continue" @click=${open}>Continue <b translate="no">${titleOf(board)}</b></button>`
+      : nothing;
+  }
+
+  /** In a text field, these keys undo the typing. */
+  #undoKeys = (event: Event): void => {
+    const direction = directionOf(event as KeyboardEvent);
+    const [target] = event.composedPath() as Element[];
+    const isElsewhere = target?.closest?.(`${TEXT_FIELDS}, dialog, [role=dialog]`);
+    if (!direction || isElsewhere || !this.#port.history || this.parts.app.ui.place.page) return;
+    event.preventDefault();
+    void this.#board.go(direction);
+  };
 
   /** Whether a guide or a class leads the visitor. `BoardFigure` cannot draw a guide's marks. */
   get #isGuided(): boolean {
@@ -152,6 +234,8 @@ export class SimulatedWhiteboard {
         ? () => widgets.taskControls() ?? this.requestForm('board-card')
         : undefined,
       caption: isFree ? undefined : () => this.#caption(widgets),
+      offer: () => this.#offer(),
+      dialog: () => this.#boards.template(),
       controls: () => this.#controls(widgets),
       details: () => this.#details(widgets),
       tools: () => this.#phoneTools(widgets),
@@ -206,7 +290,7 @@ export class SimulatedWhiteboard {
     const details = () => html`<div class="board-inspector">${widgets.tools(['add', 'load'])}
       ${guide.isLesson ? nothing : widgets.health({ isCompact: true })} ${widgets.inspector()}
       ${guide.isLesson ? nothing : checksBox(app)}</div>`;
-    return html`${widgets.viewDetails()} ${isAsked || board.keys.length === 0 ? nothing : storesTable(board)}
+    return html`${differencesPanel(board)} ${widgets.viewDetails()} ${isAsked || board.keys.length === 0 ? nothing : storesTable(board)}
       ${isAsked || this.#hasInspector ? nothing : insidePanel(board)}
       <div class="board-tools board-fold">
         <button class="quiet" aria-expanded=${this.#hasInspector} @click=${toggle}
@@ -219,7 +303,7 @@ export class SimulatedWhiteboard {
   #phoneTools(widgets: Widgets): TemplateResult {
     const { parts } = this;
     const menus = isWhiteboard(parts.app)
-      ? [runButton(parts), parts.views.menu(), settingsButton(parts)]
+      ? [this.boardsButton(), runButton(parts), parts.views.menu(), settingsButton(parts)]
       : nothing;
     return html`<div class="board-tools">${switchOf(parts)} ${menus} ${this.#runTools()}</div>
       ${isWhiteboard(parts.app) ? nothing : widgets.settings()}`;

@@ -8,6 +8,7 @@ import type { SentCounts } from '../../shared/links/traffic';
 import type { Command } from '../engine/actions';
 import type { ShownKey } from '../engine/protocol';
 import type { Heartbeat, OpKind, OpView } from '../engine/types';
+import type { Change, Direction } from './board-steps';
 import type { Exchange } from './detection';
 import type { Fault, NodeCondition } from './faults';
 import type { RingStatus } from './ring-status';
@@ -29,6 +30,8 @@ export interface RingRequest {
   metadata?: Record<string, string>;
   /** The id of the earlier request whose versions a write supersedes. */
   context?: string;
+  /** The id of the read that the same gesture has sent before. */
+  continues?: string;
   /** Set if nobody watches its messages, so that it is neither slowed nor paused. */
   isDirect?: boolean;
 }
@@ -65,17 +68,34 @@ export interface RingClock {
   skip?(): Promise<void>;
 }
 
-export type Shape = { n: number } | { nodes: number };
+/** How a request has ended. Only a successful get has values. */
+export interface RequestEnd {
+  outcome: OpView['outcome'];
+  values?: string[];
+}
+
+/** What has come out differently in a replay. A key has the values of its newest versions. */
+export type Difference =
+  | { is: 'request'; action: Command; before: RequestEnd; after: RequestEnd }
+  | { is: 'key'; key: string; before: string[]; after: string[] };
+
+export type HistoryReport =
+  { is: Direction; change: Change } | { is: 'replay'; change: Change; differences: Difference[] };
 
 /** Needs a run that can be replayed. */
 export interface RingHistory {
-  readonly canUndo: boolean;
-  /** The largest N that `reshape` accepts. */
+  /** What it has last done, until the next step. */
+  readonly report: HistoryReport | undefined;
+  /** The number of nodes with which the ring began. */
   readonly nMax: number;
-  /** Deletes the last action or change of shape, and returns it. */
-  undo(): Promise<Command | Shape | undefined>;
-  /** Replays the actions on another ring. Returns those that it had to leave out. */
-  reshape(shape: Shape): Promise<Command[]>;
+  can(direction: Direction): boolean;
+  go(direction: Direction): Promise<void>;
+  /** Chooses the R or W of the next requests. */
+  setQuorum(name: 'r' | 'w', size: number): void;
+  /** Replays the actions with another N. */
+  setN(n: number): Promise<void>;
+  /** Opens a new board. The earlier one stays. */
+  startOver(nodes: number): Promise<void>;
 }
 
 /** What a node's host reports. A field is absent while the page does not know it. */

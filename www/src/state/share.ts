@@ -5,17 +5,19 @@
 
 import { BUILD } from '../engine/report';
 import type { App } from './app';
+import { fileOf, valueOfFile } from './board-steps';
 import { lineName } from './branches';
 import type { ScenarioJson } from './content/scenarios';
 import { screensOf } from './content/screens';
 import { OWN, type Subject, subjectOfRerun } from './content/subject';
 import type { Reading } from './guide/reading';
-import { isLearn } from './layout';
+import { isLearn, isWhiteboard } from './layout';
 import { readUpTo } from './read-stream';
 import { type Maker, THIS_PAGE, updateFor } from './release';
 import type { KeptRun } from './runs';
 import type { Selection, Tab } from './selection';
 import { NeedsUpdate } from './update';
+import { adoptBoard, valueOfRun } from './whiteboard-runs';
 
 type Deps = Pick<
   App,
@@ -204,7 +206,10 @@ export async function runOf(app: Deps): Promise<Run> {
   const { kept, subject } = app.run;
   // A link to a detour opens the lesson's step.
   const { script } = app.excursions.present ?? {};
-  const scenario = JSON.parse(script?.scenario ?? kept) as ScenarioJson;
+  const isBoard = isWhiteboard(app) && !script;
+  const scenario = isBoard
+    ? fileOf(app.ui, valueOfRun(app))
+    : (JSON.parse(script?.scenario ?? kept) as ScenarioJson);
   // A file's address or text means nothing to the recipient, and may be private.
   const isFile = subject.kind === 'scenario' && !/^[\w-]+$/.test(subject.id);
   return {
@@ -268,13 +273,21 @@ function runAt(
 
 /** The run that a link leads to, paused at its moment. */
 export async function openRun(app: Deps, link: Run, subject: Subject): Promise<void> {
-  const { scenario, at_ms, build, end_ms, reading, given } = link;
+  const { at_ms, build, end_ms, reading, given } = link;
+  const { board, ...scenario } = link.scenario;
   app.ui.adjust({ layout: link.layout ?? 'explore' });
   const saved = runAt(scenario, { subject, at_ms, digest: link.digest, end_ms, reading, given });
   const digest = await app.actions.restore(saved).catch((error) => {
     const invalid = `The scenario in this link is invalid: ${(error as Error).message}`;
     throw updateFor('link', link, error) ?? new Error(invalid);
   });
+  if (board) {
+    // The engine checks the field, and otherwise ignores it.
+    const checked = await app.session.ask('check', { text: JSON.stringify(link.scenario) });
+    if ('place' in checked) throw notWhole('its whiteboard is invalid.');
+    adoptBoard(app.ui, valueOfFile({ ...scenario, board }), board.gestures);
+    app.ui.asked.pause = {};
+  }
   if (!reading) await app.guide.arrive(link.step ?? 0);
   for (const future of link.futures ?? []) {
     const { script, ...rest } = future;

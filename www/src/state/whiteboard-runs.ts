@@ -4,8 +4,12 @@ import whiteboard from '../../content/whiteboard.json';
 import { UNTIL_MS_MAX } from '../../shared/generated/limits';
 import { ROUNDING_MS } from '../engine/actions';
 import type { App } from './app';
+import { BoardSteps, type BoardValue, valueOfFile } from './board-steps';
+import { type BoardFile, choicesOf, type OpeningPause } from './board-value';
+import { FIGURES } from './content/format';
 import type { ScenarioJson } from './content/scenarios';
 import { type Subject, WHITEBOARD } from './content/subject';
+import type { StoredAs } from './stored-boards';
 import { type Origin, originOf } from './whiteboard-origin';
 
 type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'playback'>;
@@ -40,38 +44,87 @@ export async function startWhiteboard(app: Deps, subject = WHITEBOARD): Promise<
   app.playback.play();
 }
 
-/** Goes to a new whiteboard that has this ring, and the actions and the time of the open run. */
-function continueOn(app: Deps, ring: ScenarioJson, origin?: Origin): Promise<void> {
-  const { run, ui, playback } = app;
-  const scenario = { ...ring, script: actionsSoFar(run) };
-  const { now } = run.frame;
-  const { key } = ui.selection;
-  const subject: Subject = origin ? { kind: 'whiteboard', id: 'copy' } : WHITEBOARD;
+/** Returns the open whiteboard. */
+export function valueOfRun({ run, ui }: Pick<App, 'run' | 'ui'>): BoardValue {
+  const { board, ...scenario } = JSON.parse(run.kept) as ScenarioJson;
+  const { drafts, r, w, lowered } = choicesOf(ui);
+  const choices = structuredClone({ drafts, r, w, lowered });
+  return { scenario, at_ms: run.frame.now, choices, key: ui.selection.key };
+}
+
+/** Gives the open run a board's cards, quorums and steps. */
+export function adoptBoard(ui: App['ui'], board: BoardValue, gestures?: number[] | null): void {
+  ui.asked.whiteboard = board.choices;
+  new BoardSteps(ui).derive(board, gestures);
+}
+
+/** Opens a board in the place that is being entered. */
+export async function openBoard(
+  app: Pick<App, 'ui' | 'actions'>,
+  board: BoardValue,
+  gestures?: number[] | null,
+): Promise<void> {
+  const { ui } = app;
+  await restoreWhiteboard(app, board.scenario, board.at_ms, ui.place.subject);
+  adoptBoard(ui, board, gestures);
+  if (board.key) ui.select({ tab: 'key', key: board.key });
+}
+
+/** Goes to a board from a file, or from the browser's storage. */
+export function openBoardFile(app: Deps, file: BoardFile, storedAs?: StoredAs): Promise<void> {
   const load = async (): Promise<void> => {
-    await restoreWhiteboard(app, scenario, now, subject);
-    ui.asked = { origin };
-    if (key) ui.select({ tab: 'key', key });
-    playback.play();
+    await openBoard(app, valueOfFile(file), file.board.gestures);
+    Object.assign(app.ui.asked, { storedAs, pause: {} satisfies OpeningPause });
   };
-  return ui.go({ subject, layout: 'explore', view: '', load });
+  return app.ui.go({ subject: WHITEBOARD, layout: 'explore', view: '', draft: null, load });
+}
+
+/** Returns this ring with the actions, the time and the key of the open run. */
+function continuation({ run, ui }: Deps, ring: ScenarioJson): BoardValue {
+  const scenario = { ...ring, script: actionsSoFar(run) };
+  return { scenario, at_ms: run.frame.now, choices: { drafts: {} }, key: ui.selection.key };
 }
 
 /** Replays the first minute's actions on a new whiteboard. */
-export const continueFirstMinute = (app: Deps): Promise<void> => continueOn(app, NEW_WHITEBOARD);
+export function continueFirstMinute(app: Deps): Promise<void> {
+  const board = continuation(app, NEW_WHITEBOARD);
+  const load = () => openBoard(app, board).then(() => app.playback.play());
+  return app.ui.go({ subject: WHITEBOARD, layout: 'explore', view: '', load });
+}
 
-/** Opens a copy of the run, without its guide and its later script. */
+const NOTES = {
+  figure: 'This is a new whiteboard, because the lesson’s figure has no ring to copy.',
+  question:
+    'This is the lesson’s ring. Its keys are hidden until you act, because a question is open.',
+};
+
+/** Opens a paused copy of the run, without its guide and its later script. */
 export async function copyRun(app: Deps & Pick<App, 'guide' | 'past'>): Promise<void> {
   const { run, ui, guide, past } = app;
   const { subject, layout, view } = ui.place;
   const { guide: steps, detours, search, ...scenario } = JSON.parse(run.kept) as ScenarioJson;
   const { note, ...ring } = scenario;
   const noun = guide.isLesson ? 'lesson' : run.source.search ? 'puzzle' : 'example';
-  const origin = {
+  const origin: Origin = {
     label: guide.lesson ? `Back to lesson ${guide.lesson}` : `Back to the ${noun}`,
     to: { subject, layout, view, run: past.id, isPresented: guide.isPresented },
     whole: { scenario, at_ms: run.frame.now },
   };
-  await continueOn(app, { ...ring, title: NEW_WHITEBOARD.title, until_ms: UNTIL_MS_MAX }, origin);
+  let board = continuation(app, { ...ring, title: NEW_WHITEBOARD.title, until_ms: UNTIL_MS_MAX });
+  let pause: OpeningPause = {};
+  if (FIGURES.includes(view)) {
+    board = { ...board, scenario: NEW_WHITEBOARD, at_ms: 0, key: '' };
+    origin.whole = undefined;
+    pause = { note: NOTES.figure };
+  } else if (guide.phase === 'asked' && !guide.isIntro) {
+    board.key = '';
+    pause = { note: NOTES.question, hidesKeys: true };
+  }
+  const load = async (): Promise<void> => {
+    ui.asked = { origin, pause };
+    await openBoard(app, board);
+  };
+  await ui.go({ subject: { kind: 'whiteboard', id: 'copy' }, layout: 'explore', view: '', load });
 }
 
 /** Opens the run of which the whiteboard is a copy, with its later script and a timeline. */

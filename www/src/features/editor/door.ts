@@ -7,10 +7,9 @@
 import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import type { Subject } from '../../state/content/subject';
-import { subjectOfOwn } from '../../state/load-run';
 import { openGuide } from '../../state/open-guide';
 import { notLoaded } from '../../state/text';
-import { keepOwn, markOf, newOwn, type Own, owned } from './own';
+import { newOwn, type Own, owned } from './own';
 import type { Writing } from './writing';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past' | 'guide'>;
@@ -80,25 +79,8 @@ export class Door {
 
   /** Plays it, or shows what hinders that. */
   async open(listed: Own): Promise<void> {
-    // Another tab may have edited it since the menu was drawn.
-    const own = owned().find(({ id }) => id === listed.id) ?? listed;
-    const told = await this.#app.session.ask('check', { text: own.text });
-    if (this.writing || 'place' in told) {
-      keepOwn(own);
-      return this.#app.ui.go({ draft: own.id });
-    }
-    const scenario = JSON.parse(told.scenario) as ScenarioJson;
-    keepOwn({ ...own, title: scenario.title || own.title, plays: markOf(scenario) });
-    const { ui } = this.#app;
-    const layout = scenario.guide && ui.chosenLayout;
-    const subject = subjectOfOwn(scenario);
-    await ui.go({ subject, layout, load: () => begin(this.#app, scenario, subject) });
-    const terms =
-      scenario.guide && (await import('./unknown-terms')).unknownTerms(scenario, own.text);
-    const names = [...told.unknown, ...(terms ?? [])];
-    const described = names.map((it) => `${it.path}: found ${it.found}, allowed ${it.allowed}`);
-    const [warning] = [...described, ...told.warnings];
-    if (warning) ui.say(`Warning: ${warning}.`);
+    const { openOwn } = await import('./open-own');
+    await openOwn(this.#app, listed, (scenario, subject) => begin(this.#app, scenario, subject));
   }
 
   /** Opens the editor on a stored draft, or else on the run's text. Returns the draft's id. */

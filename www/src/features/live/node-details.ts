@@ -8,9 +8,9 @@ import { count, shortened } from '../../state/text';
 import { actorLine } from '../../ui/actor-note';
 import { valued } from '../../ui/cards';
 import { markIcon } from '../../ui/marks';
+import { showModal } from '../../ui/modal';
 import { nodeTag } from '../../ui/node-tag';
 import { row } from '../../ui/rows';
-import { showModal } from './start-over';
 
 type Running = Extract<NodeSummary, { is: 'running' }>;
 

@@ -4,6 +4,8 @@
  */
 
 import { html, nothing, type TemplateResult } from 'lit';
+import type { SimulatedHistory } from '../../ports/simulated/history';
+import { simulatedPort } from '../../ports/simulated/port';
 import type { App } from '../../state/app';
 import { reseeded, type ScenarioJson } from '../../state/content/scenarios';
 import { subjectOfRerun } from '../../state/content/subject';
@@ -14,12 +16,10 @@ import { sign } from '../../ui/sign';
 import { type Draft, type Field, FOLDED_GROUPS, GROUPS, type Path } from './fields';
 import { type Config, draftOf, edited, type Refusal, refusalOf, scenarioOf } from './settings';
 
-type Deps = Pick<App, 'run' | 'ui' | 'session' | 'actions' | 'playback'>;
-
 type OnCompare = (current: Config, changed: Config) => void;
 
 export class SettingsForm {
-  #app: Deps;
+  #app: App;
   #changed: () => void;
   #close: () => void;
   #onCompare: OnCompare;
@@ -30,7 +30,7 @@ export class SettingsForm {
   #refusal: Refusal | null = null;
 
   /** For the ring that is shown. `changed` is told when there is something else to show. */
-  constructor(app: Deps, changed: () => void, close: () => void, onCompare: OnCompare) {
+  constructor(app: App, changed: () => void, close: () => void, onCompare: OnCompare) {
     this.#onCompare = onCompare;
     this.#app = app;
     this.#changed = changed;
@@ -48,6 +48,8 @@ export class SettingsForm {
 
   template(): TemplateResult {
     const entries = this.#app.run.source.script?.length ?? 0;
+    const replayNote = html`<p class="note" id="set-note">Your actions are replayed under the new
+      settings. Start over chooses the number of nodes.</p>`;
     const restartNotes = html`${entries ? this.#script(entries) : nothing}
       <p class="note" id="set-note">The ring restarts at 0 s with the same seed. Only a replay
         repeats your actions.</p>`;
@@ -60,7 +62,7 @@ export class SettingsForm {
       <details class="set-fold"><summary class="quiet">Queues and disks<i class="caret"></i></summary>
         ${this.#groups(FOLDED_GROUPS)}</details>
       ${this.#addsDesign ? nothing : seed}
-      ${this.#addsDesign ? nothing : restartNotes}
+      ${this.#addsDesign ? nothing : this.#history ? replayNote : restartNotes}
       <div class="form-end">${this.#why('')}<div class="acts2">${this.#buttons()}
         <button type="button" class="btn" @click=${this.#close}>Close</button></div></div>
       </form>`;
@@ -75,6 +77,11 @@ export class SettingsForm {
     });
   }
 
+  /** Present on the whiteboard, whose actions no setting may discard. */
+  get #history(): SimulatedHistory | undefined {
+    return simulatedPort(this.#app).history;
+  }
+
   /** Over the table of designs, Enter must add a row and not restart the run. */
   get #addsDesign(): boolean {
     return this.#app.ui.view === 'compare' && hasWorkload(this.#app.run);
@@ -84,17 +91,15 @@ export class SettingsForm {
     if (this.#addsDesign) return html`<button class="go">Add to the table</button>`;
     const replayButton = html`<button type="button" class="btn" @click=${this.#replay}
       >Replay my actions</button>`;
-    return html`<button class="go" aria-describedby="set-note">Apply and restart</button>
-      ${this.#hasActed ? replayButton : nothing}
+    return html`<button class="go" aria-describedby="set-note">${this.#history ? 'Apply' : 'Apply and restart'}</button>
+      ${this.#hasActed && !this.#history ? replayButton : nothing}
       <button type="button" class="btn" @click=${this.#compare}>Compare with current</button>`;
   }
 
   async #reseed(): Promise<void> {
     const { run, session, actions } = this.#app;
-    await actions.load(
-      reseeded(run.source, await session.ask('seed', {})),
-      subjectOfRerun(run.subject),
-    );
+    const scenario = reseeded(run.source, await session.ask('seed', {}));
+    await (this.#history?.replay(scenario) ?? actions.load(scenario, subjectOfRerun(run.subject)));
     this.#close();
   }
 
@@ -108,7 +113,7 @@ export class SettingsForm {
   }
 
   #field(field: Field): TemplateResult | typeof nothing {
-    if (!field.when(this.#draft)) return nothing;
+    if (!field.when(this.#draft) || (field.path === 'nodes' && this.#history)) return nothing;
     if (field.isFlag) return this.#flag(field);
     return field.choices.length ? this.#choice(field) : this.#number(field);
   }
@@ -191,7 +196,7 @@ export class SettingsForm {
     const subject = subjectOfRerun(this.#app.run.subject);
     const work = this.#addsDesign
       ? this.#checkAndCompare()
-      : this.#app.actions.load(scenario, subject);
+      : (this.#history?.replay(scenario) ?? this.#app.actions.load(scenario, subject));
     void this.#start(work, form);
   };
 

@@ -1,7 +1,9 @@
 import { expect, test } from 'vitest';
 import { isBackground } from '../../engine/frame';
+import { plainText } from '../../state/node-marks';
 import { NEW_WHITEBOARD, restoreWhiteboard } from '../../state/whiteboard-runs';
 import { insideOf } from './inside';
+import { differenceSentence } from './notes';
 import { storesOf } from './stores';
 import { type OpenBoard, openBoard } from './test-support';
 
@@ -74,7 +76,7 @@ test('a first delete reads the key, and ends if that read is undone', async () =
   await send('Ann', 'put');
   const { kept } = app.run;
   await send('Bob', 'delete', {}, 10);
-  await board.undo();
+  await board.go('undo');
   await wait(3000);
   expect(app.run.kept).toBe(kept);
   await send('Bob', 'delete');
@@ -144,29 +146,73 @@ test('another N keeps the data, lowers the quorums, and can be undone', async ()
   board.setQuorum('w', 3);
   await tab.send('Ann', 'put', {}, 3_600_000);
   const { kept } = app.run;
-  await board.reshape({ n: 1 });
+  await board.setN(1);
   await tab.settle();
   expect([board.quorums, rowOf(tab)]).toEqual([{ n: 1, r: 1, w: 1 }, { A: 'current' }]);
   expect(app.run.frame.now).toBeLessThan(200_000);
-  await board.undo();
+  await board.go('undo');
   expect(tab.caption()).toBe('You undid the change to N = 1.');
   expect([JSON.parse(app.run.kept), board.quorums.w]).toEqual([JSON.parse(kept), 3]);
 });
 
-test('fewer nodes name the actions that are left out, and later writes keep a context', async () => {
+test('the quorums that N has lowered return with it, and a second Undo skips no change', async () => {
   const tab = await openBoard();
+  const { board, app } = tab;
+  board.setQuorum('w', 3);
   await tab.send('Ann', 'put');
-  await tab.send('Ann', 'put', { value: 'eggs', via: 'F' });
-  await tab.send('Ann', 'put', { value: 'tea', via: 'A' });
-  await tab.board.act(kill('E'));
-  await tab.board.reshape({ nodes: 4 });
+  await tab.send('Bob', 'get');
+  const requests = () => JSON.parse(app.run.kept).script.map(({ put, get }) => put?.w ?? get.r);
+  const seen = [];
+  for (const n of [1, 2, 4]) {
+    await board.setN(n);
+    seen.push([board.quorums, requests()]);
+  }
+  expect(seen).toEqual([
+    [{ n: 1, r: 1, w: 1 }, [1, 1]],
+    [{ n: 2, r: 2, w: 2 }, [2, 2]],
+    [{ n: 4, r: 2, w: 3 }, [3, 2]],
+  ]);
+  expect(tab.caption()).toBe(
+    'Your actions were replayed with N = 4. Every request ended as before, and every key has the same value.',
+  );
+  for (const n of [2, 1, 3]) {
+    await board.go('undo');
+    expect([board.quorums.n, requests().length]).toEqual([n, 2]);
+  }
+});
+
+test('a replay names each request and key that differs, and later writes keep a context', async () => {
+  const tab = await openBoard();
+  const { board, app } = tab;
+  await tab.send('Ann', 'put', { via: 'F' });
+  await tab.send('Bob', 'put', { key: 'apple', via: 'F' });
+  await board.act([{ crash: { node: 'A', disk: 'lose' } }]);
+  await board.act([{ restart: { node: 'A' } }]);
+  await tab.wait(20_000);
+  await tab.send('Bob', 'get', { key: 'cart:ann' });
+  await tab.send('Bob', 'get', { key: 'apple' });
+  await board.setN(1);
   await tab.settle();
   expect(tab.caption()).toBe(
-    'The ring now has 4 nodes. Your actions were replayed on it, except Ann’s write of cart:ann and the kill of E.',
+    'Your actions were replayed with N = 1. 1 request ended differently, and 1 key has another value.',
   );
-  expect(tab.engine.viewOf('cart:ann')?.alive).toMatchObject([{ value: 'tea' }]);
-  await tab.board.reshape({ nodes: 6 });
-  expect(JSON.parse(tab.app.run.kept).config.nodes).toEqual(NEW_WHITEBOARD.config?.nodes);
+  expect(board.differences.map((one) => plainText(differenceSentence(app.run, one)))).toEqual([
+    'Bob’s read of cart:ann returned nothing. Before, it returned “milk”.',
+    'The key cart:ann has nothing. Before, it had “milk”.',
+  ]);
+  await board.go('undo');
+  expect(board.differences).toEqual([]);
+
+  await board.act([...kill('B'), ...kill('C')]);
+  await tab.send('Ann', 'put', { value: 'eggs' });
+  await board.act([{ heal: {} }]);
+  await tab.wait(20_000);
+  await tab.send('Ann', 'put', { value: 'tea' });
+  await tab.engine.history?.replay({ config: { ...app.run.source.config, quorum: 'strict' } });
+  const [milk, eggs, tea] = JSON.parse(app.run.kept).script.flatMap(({ put }) =>
+    put?.client === 'Ann' ? put : [],
+  );
+  expect([eggs.context, tea.context]).toEqual([milk.as, milk.as]);
 });
 
 test('a failed get leaves the merge, and a note gives way to a request’s outcome', async () => {
@@ -185,16 +231,6 @@ test('a failed get leaves the merge, and a note gives way to a request’s outco
   expect(caption()).toContain('W = 3');
   await wait(3000);
   expect(caption()).toMatch(/^Bob’s read of cart:ann returned 2 siblings/);
-});
-
-test('more nodes join the larger side of a partition', async () => {
-  const { board, app, wait } = await openBoard();
-  await board.act([{ cut: { from: ['C'], to: [...'ABDEF'] } }]);
-  await wait(1000);
-  await board.reshape({ nodes: 8 });
-  expect(JSON.parse(app.run.kept).script).toMatchObject([
-    { cut: { from: ['C'], to: [...'ABDEFGH'] } },
-  ]);
 });
 
 test('only the read that repairs a replica tells of it', async () => {
@@ -219,7 +255,7 @@ test('Undo returns to just before the last action, and waiting adds nothing to t
   const before = { kept: app.run.kept, now: expect.closeTo(now), digest };
   await board.act(kill('C'));
   await wait(60_000);
-  await board.undo();
+  await board.go('undo');
   const { kept, frame } = app.run;
   expect({ kept, now: frame.now, digest: frame.digest }).toEqual(before);
   expect([caption(), app.past.later]).toEqual(['You undid the kill of C.', null]);

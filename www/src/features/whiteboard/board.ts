@@ -8,18 +8,20 @@ import { placementOf } from '../../narrator/latest-action';
 import { narrate } from '../../narrator/narrator';
 import { boardSentenceOf } from '../../narrator/sentences';
 import type { Statement } from '../../narrator/statements';
+import type { Direction } from '../../state/board-steps';
+import { type Choices, choicesOf, pauseOf } from '../../state/board-value';
 import { CART } from '../../state/content/scenarios';
 import { faultOf, HEAL } from '../../state/faults';
 import { CommandQueue } from '../../state/guide/queue';
 import { listOf } from '../../state/name-lists';
 import type { Remedy } from '../../state/remedies';
-import type { RingPort, RingRequest, Shape } from '../../state/ring-port';
+import type { Difference, HistoryReport, RingPort, RingRequest } from '../../state/ring-port';
 import type { BoardHooks } from '../../ui/board-view';
 import type { CardBoard, Draft } from '../../ui/key-form/key-client';
 import { KeyForm } from '../../ui/key-form/key-form';
 import { freeName } from '../../ui/names';
 import { SMALL_RING } from '../../ui/tint';
-import { quorumSentence, replayedSentence, undoneSentence } from './notes';
+import { historySentence, quorumSentence } from './notes';
 
 export const CLIENTS = ['Ann', 'Bob'] as const;
 
@@ -28,14 +30,6 @@ export type Client = (typeof CLIENTS)[number] | '';
 
 /** The ring and the table name this many keys. */
 export const KEYS_MAX = 8;
-
-/** What the visitor has chosen. It is stored with the place, so that it survives a reload. */
-interface Choices {
-  drafts: Partial<Record<Client, Draft>>;
-  /** Absent while the ring's own applies. */
-  r?: number;
-  w?: number;
-}
 
 const FIRST_VALUES: Record<Client, string> = { Ann: 'milk', Bob: 'jam', '': 'milk' };
 
@@ -49,6 +43,11 @@ export class Board {
   #seen: { id?: string; choices?: Choices } = {};
   /** Set from Add a node until it is known which keys move. */
   #awaitsMoves = false;
+  /** The history's latest report that the caption has taken. */
+  #report: HistoryReport | undefined;
+  listsDifferences = false;
+  /** Whether the form of Start over is open. */
+  isStartingOver = false;
 
   constructor(
     readonly ring: RingPort,
@@ -56,9 +55,7 @@ export class Board {
   ) {}
 
   get #choices(): Choices {
-    const { asked } = this.ring.ui;
-    asked.whiteboard ??= { drafts: {} } satisfies Choices;
-    return asked.whiteboard as Choices;
+    return choicesOf(this.ring.ui);
   }
 
   /**
@@ -69,16 +66,31 @@ export class Board {
     const { ring } = this;
     // Until a new run has its first snapshot, the receipts are those of the last.
     if (ring.run.spots.size === 0) return;
+    if (ring.clock.pace.is !== 'paused') ring.ui.asked.pause = undefined;
+    this.#takeReport();
     const [newest] = ring.receipts;
     const before = this.#seen;
     this.#seen = { id: newest?.id, choices: this.#choices };
     const isNew = newest && newest.id !== before.id && before.choices === this.#choices;
     // Selecting would close an explanation whose events the visitor is following.
-    if (followsRequests && isNew && !ring.ui.why)
+    const isRestored = this.#report !== undefined && this.note !== undefined;
+    if (followsRequests && isNew && !isRestored && !ring.ui.why)
       ring.ui.select({ tab: 'key', key: newest.key, op: newest.id });
-    if (needsKey && !ring.ui.selection.key) this.showKey(newest?.key ?? CART);
+    if (needsKey && !ring.ui.selection.key && !pauseOf(ring)?.hidesKeys)
+      this.showKey(newest?.key ?? CART);
     ring.watch(this.keys);
     if (this.#awaitsMoves) this.#showMovedKey();
+  }
+
+  #takeReport(): void {
+    const { history, run, ui } = this.ring;
+    const report = history?.report;
+    if (report === this.#report) return;
+    this.#report = report;
+    this.listsDifferences = false;
+    if (!report) return;
+    this.#tell(historySentence(run, report));
+    if (ui.selection.tab === 'node' && !run.nodeName(ui.selection.node)) this.openNode(-1);
   }
 
   /** The ring's cards are those of the selected key, so that should be one that the caption names. */
@@ -95,6 +107,7 @@ export class Board {
   /** The selected key and the latest ones, in the order of their first use. */
   get keys(): string[] {
     const { receipts, otherKeys = [] } = this.ring;
+    if (pauseOf(this.ring)?.hidesKeys) return [this.ring.ui.selection.key].filter(Boolean);
     const used = [...receipts.map(({ key }) => key), ...otherKeys];
     const latest = [...new Set([this.ring.ui.selection.key, ...used])].filter(Boolean);
     const firstUse = (key: string): number => used.lastIndexOf(key);
@@ -171,7 +184,12 @@ export class Board {
 
   /** The caption, with its nodes marked. */
   get sentence(): string {
-    return this.note ?? boardSentenceOf(this.statement, this.ring.run);
+    return this.note ?? pauseOf(this.ring)?.note ?? boardSentenceOf(this.statement, this.ring.run);
+  }
+
+  /** What the latest replay has changed, until the next step. */
+  get differences(): readonly Difference[] {
+    return this.#report?.is === 'replay' ? this.#report.differences : [];
   }
 
   /** What ends the lasting faults with one click. */
@@ -221,7 +239,9 @@ export class Board {
   }
 
   setQuorum(name: 'r' | 'w', size: number): void {
-    this.#choices[name] = size;
+    const { history } = this.ring;
+    if (history && size !== this.quorums[name]) history.setQuorum(name, size);
+    else this.#choices[name] = size;
     this.#tell(quorumSentence(this.quorums));
   }
 
@@ -256,21 +276,22 @@ export class Board {
     });
   }
 
-  undo(): Promise<void> {
-    return this.#perform(async () => {
-      const { history, run } = this.ring;
-      const undone = await history?.undo();
-      if (undone) this.#tell(undoneSentence(run, undone));
-      if (!run.nodeName(this.ring.ui.selection.node)) this.openNode(-1);
-    });
+  go(direction: Direction): Promise<void> {
+    return this.#perform(async () => this.ring.history?.go(direction));
   }
 
-  reshape(shape: Shape): Promise<void> {
-    return this.#perform(async () => {
-      const { history, run } = this.ring;
-      const leftOut = await history?.reshape(shape);
-      if (leftOut) this.#tell(replayedSentence(run, shape, leftOut));
-    });
+  setN(n: number): Promise<void> {
+    return this.#perform(async () => this.ring.history?.setN(n));
+  }
+
+  startOver(nodes: number): Promise<void> {
+    return this.#perform(async () => this.ring.history?.startOver(nodes));
+  }
+
+  toggleDifferences(): void {
+    this.listsDifferences = !this.listsDifferences;
+    if (this.listsDifferences) this.ring.ui.emit('inspect');
+    this.ring.ui.changed();
   }
 
   #tell(sentence: string | (() => string | undefined)): void {

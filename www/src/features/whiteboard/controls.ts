@@ -2,8 +2,9 @@
 
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
+import type { Direction } from '../../state/board-steps';
 import { tied } from '../../state/content/format';
-import type { RingClock, Shape } from '../../state/ring-port';
+import type { RingClock } from '../../state/ring-port';
 import type { Guidance } from '../../ui/board-view';
 import { gossipSwitch } from '../../ui/gossip-switch';
 import { withDiscs } from '../../ui/node-tag';
@@ -15,20 +16,36 @@ const N_MAX = 6;
 
 const upTo = (most: number): number[] => Array.from({ length: most }, (_, i) => i + 1);
 
-function shapeField(
-  board: Board,
-  label: string,
-  sizes: { now: number; most: number },
-  shapeOf: (size: number) => Shape,
-): TemplateResult {
-  const { now, most } = sizes;
-  if (!board.ring.history) return html`<span>${label} <b>${now}</b></span>`;
-  const choose = ({ target }: Event) =>
-    board.reshape(shapeOf(Number((target as HTMLSelectElement).value)));
+function nField(board: Board): TemplateResult {
+  const { history } = board.ring;
+  const { n } = board.quorums;
+  if (!history) return html`<span>N <b>${n}</b></span>`;
+  const choose = ({ target }: Event) => board.setN(Number((target as HTMLSelectElement).value));
   const option = (size: number) =>
-    html`<option value=${size} .selected=${live(size === now)}>${size}</option>`;
-  return html`<label><span>${label}</span><select aria-label=${label} @change=${choose}
-    >${[...new Set([...upTo(most), now])].map(option)}</select></label>`;
+    html`<option value=${size} .selected=${live(size === n)}>${size}</option>`;
+  return html`<label><span>N</span><select aria-label="N" @change=${choose}
+    >${[...new Set([...upTo(Math.min(N_MAX, history.nMax)), n])].map(option)}</select></label>`;
+}
+
+/** A new board's number of nodes is chosen here. After that, it changes by joins and removals. */
+function startOverForm(board: Board, size: number): TemplateResult {
+  const close = ({ currentTarget }: Event): void => {
+    const root = (currentTarget as Element).getRootNode() as ShadowRoot;
+    root.querySelector<HTMLElement>('.board-start-over')?.focus();
+    board.isStartingOver = false;
+    board.ring.ui.changed();
+  };
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    const nodes = Number(new FormData(event.currentTarget as HTMLFormElement).get('nodes'));
+    close(event);
+    void board.startOver(nodes);
+  };
+  const option = (nodes: number) => html`<option ?selected=${nodes === size}>${nodes}</option>`;
+  return html`<form class="board-row" aria-label="Start over" @submit=${submit}>
+    <label><span>Nodes</span><select name="nodes" aria-label="Nodes">${upTo(SMALL_RING).map(option)}</select></label>
+    <button class="go">Start a new board</button>
+    <button type="button" class="quiet" @click=${close}>Cancel</button></form>`;
 }
 
 function quorumField(board: Board, name: 'r' | 'w', meaning: string): TemplateResult {
@@ -79,23 +96,34 @@ function partitionForm(board: Board, side: Set<number>): TemplateResult {
 }
 
 function settingsRow(board: Board): TemplateResult {
-  const { members, quorums, ring } = board;
+  const { members } = board;
   if (members.length === 0) return html`<div class="board-row"></div>`;
-  const nMax = Math.min(N_MAX, members.length, ring.history?.nMax ?? 0);
-  return html`<div class="board-row">
-    ${shapeField(board, 'Nodes', { now: members.length, most: SMALL_RING }, (nodes) => ({ nodes }))}
-    ${shapeField(board, 'N', { now: quorums.n, most: nMax }, (n) => ({ n }))}
+  return html`<div class="board-row"><span>Nodes <b>${members.length}</b></span> ${nField(board)}
     ${quorumField(board, 'r', 'Responses that a read waits for')}
     ${quorumField(board, 'w', 'Acknowledgements that a write waits for')}</div>`;
 }
 
 /** The form for a partition takes the place of the settings, so that the ring keeps its size. */
 export function ringControls(board: Board, further: unknown = nothing): TemplateResult {
-  const { ui, startOver } = board.ring;
+  const { ui, startOver, history } = board.ring;
   const isStarting = board.members.length === 0;
   const togglePartition = (): void => {
     ui.picked = ui.picked ? null : new Set();
+    board.isStartingOver = false;
     ui.changed();
+  };
+  const start = (): void => {
+    ui.picked = null;
+    board.isStartingOver = history !== undefined && !board.isStartingOver;
+    if (startOver) ui.guard(startOver());
+    ui.changed();
+  };
+  const startButton = html`<button class="quiet board-start-over" data-once
+    aria-expanded=${history ? board.isStartingOver : nothing} @click=${start}>Start over</button>`;
+  const row = (): TemplateResult => {
+    if (ui.picked) return partitionForm(board, ui.picked);
+    const isOpen = history && board.isStartingOver;
+    return isOpen ? startOverForm(board, Math.min(SMALL_RING, history.nMax)) : settingsRow(board);
   };
   return html`<div class="board-controls" role="group" aria-label="Ring">
     <div class="board-row">
@@ -103,9 +131,9 @@ export function ringControls(board: Board, further: unknown = nothing): Template
       <button class="btn board-cut" ?disabled=${isStarting} aria-expanded=${ui.picked !== null}
         @click=${togglePartition}>Partition…</button>
       ${gossipSwitch(ui)} ${further}
-      ${startOver ? html`<button class="quiet" data-once @click=${() => ui.guard(startOver())}>Start over</button>` : nothing}
+      ${startOver || history ? startButton : nothing}
     </div>
-    ${ui.picked ? partitionForm(board, ui.picked) : settingsRow(board)}</div>`;
+    ${row()}</div>`;
 }
 
 export function togglePause({ ring: { clock, ui } }: Board): void {
@@ -122,8 +150,12 @@ function paceText({ pace, note }: RingClock): string {
 export const scriptFooter = (sentence: unknown): TemplateResult =>
   html`<section class="board-footer" aria-label="Caption"><div class="board-caption">${sentence}</div></section>`;
 
-/** The caption, and the buttons that control time. */
-export function footer(board: Board, guidance?: Guidance): TemplateResult {
+/** The caption, and the buttons that control time. `offer` stands before them. */
+export function footer(
+  board: Board,
+  guidance?: Guidance,
+  offer: unknown = nothing,
+): TemplateResult {
   const { run, ui, clock, history } = board.ring;
   const remedy = !guidance || guidance.offersRemedy(board.remedy?.label) ? board.remedy : undefined;
   const isPaused = clock.pace.is === 'paused';
@@ -139,17 +171,21 @@ export function footer(board: Board, guidance?: Guidance): TemplateResult {
   const canHop = isPaused && clock.hasHop;
   const hop = html`<button class="btn" aria-disabled=${!canHop} title="While paused: let the messages arrive"
     @click=${() => canHop && ui.guard(Promise.resolve(clock.nextHop?.()))}>Next hop</button>`;
+  const step = (direction: Direction, label: string) =>
+    html`<button class="btn" aria-disabled=${!history?.can(direction)} @click=${() => board.go(direction)}>${label}</button>`;
+  const differences = html`<button class="quiet" aria-expanded=${board.listsDifferences}
+    @click=${() => board.toggleDifferences()}>List the differences</button>`;
   const pause = html`<button class="btn board-pause" @click=${() => togglePause(board)}
     >${isPaused ? 'Play' : 'Pause'}</button>`;
   return html`<section class="board-footer" aria-label="Caption and time">
     <p class="board-caption" data-announce data-testid="caption"
       ><span>${withDiscs(run, tied(guidance?.caption ?? board.sentence))}</span></p>
     <div class="board-time" role="group" aria-label="Time">
-      <p class="board-pace"><span>${paceText(clock)}</span>
+      <p class="board-pace">${offer} ${board.differences.length > 0 ? differences : nothing}<span>${paceText(clock)}</span>
         ${(clock.pace.is === 'sped-up' || guidance?.offersSkip) && clock.skip ? skip : nothing}</p>
       <div class="board-row">${guidance?.beside}
         ${remedy ? html`<button class=${guidance ? 'btn' : 'go'} @click=${leaving(() => board.act(remedy.commands))}>${remedy.label}</button>` : nothing}
-        ${history ? html`<button class="btn" aria-disabled=${!history.canUndo} @click=${() => board.undo()}>Undo</button>` : nothing}
+        ${history ? [step('undo', 'Undo'), step('redo', 'Redo')] : nothing}
         ${clock.nextHop ? hop : nothing} ${guidance?.replacesPause ? nothing : pause} ${guidance?.main}
       </div></div></section>`;
 }

@@ -1,14 +1,15 @@
 /** The whiteboard's sentences about changes to the run itself, which are no actions of it. */
 
+import { plural } from '../../../shared/prose.ts';
 import type { Command } from '../../engine/actions';
 import { keyText, type Names } from '../../narrator/action-words';
+import type { Change } from '../../state/board-steps';
 import { listOf } from '../../state/name-lists';
 import { markNode } from '../../state/node-marks';
 import { REQUEST_NOUNS } from '../../state/request-names';
-import type { Shape } from '../../state/ring-port';
+import type { Difference, HistoryReport, RequestEnd } from '../../state/ring-port';
 import { count, shortened } from '../../state/text';
-
-const LEFT_OUT_MAX = 3;
+import { visible } from '../../ui/invisible';
 
 /** For example "Ann’s write of apple" or "the kill of C", inside a sentence. */
 function actionText(names: Names, action: Command): string {
@@ -30,22 +31,56 @@ function actionText(names: Names, action: Command): string {
   return action.heal ? 'the end of all faults' : 'an action of the scenario';
 }
 
-const isShape = (change: Command | Shape): change is Shape => 'n' in change || 'nodes' in change;
-
-const shapeText = (shape: Shape): string =>
-  'n' in shape ? `N = ${shape.n}` : count(shape.nodes, 'node');
-
-export function undoneSentence(names: Names, undone: Command | Shape): string {
-  const what = isShape(undone) ? `the change to ${shapeText(undone)}` : actionText(names, undone);
-  return `You undid ${what}.`;
+function changeText(names: Names, change: Change): string {
+  switch (change.is) {
+    case 'action':
+      return listOf(change.actions.map((action) => actionText(names, action)));
+    case 'quorum':
+      return `the change to ${change.name.toUpperCase()} = ${change.size}`;
+    case 'n':
+      return `the change to N = ${change.n}`;
+    case 'settings':
+      return 'the change of settings';
+    case 'start-over':
+      return 'Start over';
+    default:
+      return 'the last change of the run';
+  }
 }
 
-export function replayedSentence(names: Names, shape: Shape, leftOut: readonly Command[]): string {
-  const named = leftOut.slice(0, LEFT_OUT_MAX).map((action) => actionText(names, action));
-  const others = leftOut.length - named.length;
-  const all = others > 0 ? [...named, count(others, 'other action')] : named;
-  const exceptions = all.length > 0 ? `, except ${listOf(all)}` : '';
-  return `The ring now has ${shapeText(shape)}. Your actions were replayed on it${exceptions}.`;
+export function historySentence(names: Names, report: HistoryReport): string {
+  const { change } = report;
+  if (report.is !== 'replay')
+    return `You ${report.is === 'undo' ? 'undid' : 'redid'} ${changeText(names, change)}.`;
+  const replay = `Your actions were replayed with ${change.is === 'n' ? `N = ${change.n}` : 'the new settings'}.`;
+  const countOf = (kind: Difference['is']) =>
+    report.differences.filter(({ is }) => is === kind).length;
+  const [requests, keys] = [countOf('request'), countOf('key')];
+  const parts = [
+    requests > 0 && `${count(requests, 'request')} ended differently`,
+    keys > 0 && `${count(keys, 'key')} ${plural(keys, 'has', 'have')} another value`,
+  ].filter(Boolean);
+  return `${replay} ${parts.join(', and ') || 'Every request ended as before, and every key has the same value'}.`;
+}
+
+const valuesText = (values: readonly string[]): string =>
+  values.length > 0 ? listOf(values.map((value) => `“${visible(shortened(value))}”`)) : 'nothing';
+
+const ENDINGS = { ok: 'succeeded', timeout: 'timed out', pending: 'had no outcome' };
+
+const endText = ({ outcome, values }: RequestEnd): string =>
+  values
+    ? `returned ${valuesText(values)}`
+    : (ENDINGS[outcome as keyof typeof ENDINGS] ?? 'failed');
+
+export function differenceSentence(names: Names, difference: Difference): string {
+  if (difference.is === 'key') {
+    const { key, before, after } = difference;
+    return `The key ${keyText(names, key)} has ${valuesText(after)}. Before, it had ${valuesText(before)}.`;
+  }
+  const { action, before, after } = difference;
+  const subject = actionText(names, action).replace(/^the /, 'The ');
+  return `${subject} ${endText(after)}. Before, it ${endText(before)}.`;
 }
 
 export function quorumSentence({ n, r, w }: Record<'n' | 'r' | 'w', number>): string {

@@ -31,6 +31,10 @@ export interface Surroundings {
   caption?: Region;
   /** Adds a main button to the caption and the clock. */
   guidance?: () => Guidance;
+  /** Stands above the buttons that control time. */
+  offer?: Region;
+  /** A modal dialog. */
+  dialog?: Region;
   /** Replaces the ring's controls. */
   controls?: Region;
   /** Replaces the table and the open node. */
@@ -54,7 +58,10 @@ export class BoardScreen implements KeyHandler {
       look: caption ? 'whiteboard is-scripted' : 'whiteboard',
       header,
       view,
-      footer: () => (caption ? scriptFooter(caption()) : footer(board, guidance?.())),
+      footer: () => [
+        caption ? scriptFooter(caption()) : footer(board, guidance?.(), surroundings.offer?.()),
+        surroundings.dialog?.(),
+      ],
       details: () => html`<aside class="insp board-details" aria-label="Stores" tabindex="0"
         >${details?.() ?? [storesTable(board), insidePanel(board)]}</aside>`,
       timeline,

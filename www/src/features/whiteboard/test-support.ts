@@ -2,6 +2,7 @@
 
 import type { OpKind } from '../../engine/types';
 import { simulatedPort } from '../../ports/simulated/port';
+import type { App } from '../../state/app';
 import { isWhiteboard } from '../../state/layout';
 import { plainText } from '../../state/node-marks';
 import { openApp } from '../../state/test-engine';
@@ -13,16 +14,13 @@ import { insideOf } from './inside';
 
 const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolve));
 
-export async function openBoard() {
-  const app = await openApp();
+export function attachBoard(app: App) {
   const { run, ui, session, playback } = app;
   const background: Promise<unknown>[] = [];
   ui.guard = (work) => void background.push(work);
   const engine = simulatedPort(app);
   const board = new Board(engine);
   ui.on('change', () => isWhiteboard(app) && board.update());
-  ui.adjust({ subject: { kind: 'whiteboard' } });
-  await startWhiteboard(app);
   // A card sends without the test's knowledge, such as a delete after its get.
   const begin = board.begin.bind(board);
   board.begin = (request) => {
@@ -51,8 +49,16 @@ export async function openBoard() {
     await settle();
     await wait(ms);
   };
-  await wait(1000);
   return { app, engine, board, settle, wait, send, caption: () => plainText(board.sentence) };
+}
+
+export async function openBoard() {
+  const app = await openApp();
+  const open = attachBoard(app);
+  app.ui.adjust({ subject: { kind: 'whiteboard' } });
+  await startWhiteboard(app);
+  await open.wait(1000);
+  return open;
 }
 
 export type OpenBoard = Awaited<ReturnType<typeof openBoard>>;

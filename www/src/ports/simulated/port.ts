@@ -5,6 +5,7 @@ import { replicasIn } from '../../engine/members';
 import type { Question, Snapshot } from '../../engine/protocol';
 import type { GossipTrace, KeyView, OpKind, OpView, Ring } from '../../engine/types';
 import type { App } from '../../state/app';
+import { pauseOf } from '../../state/board-value';
 import { EXCHANGE_MS } from '../../state/detection';
 import { ALL_FAULTS } from '../../state/faults';
 import { isWhiteboard } from '../../state/layout';
@@ -24,7 +25,6 @@ import { shoppersOf } from '../../state/shop/traffic';
 import { openShop, replay } from '../../state/shop-runs';
 import { toDemonstration } from '../../state/teaching';
 import { typedPosition } from '../../state/typed-position';
-import { originOf } from '../../state/whiteboard-origin';
 import { actionsSoFar } from '../../state/whiteboard-runs';
 import { hasNumbers } from '../../ui/ring/numbers';
 import { SMALL_RING } from '../../ui/tint';
@@ -103,13 +103,7 @@ export class SimulatedPort implements RingPort {
     const { run, ui } = this.app;
     if (run.subject.kind === 'demonstration') return () => ui.go(toDemonstration());
     if (isShop(run)) return () => openShop(this.app);
-    const start = async (): Promise<void> => {
-      const origin = originOf(this.app);
-      await ui.go({ subject: run.subject, isFresh: true });
-      ui.asked.origin = origin;
-      ui.changed();
-    };
-    return isWhiteboard(this.app) ? start : undefined;
+    return undefined;
   }
 
   get run(): App['run'] {
@@ -252,11 +246,11 @@ export class SimulatedPort implements RingPort {
     return position;
   }
 
-  async send({ kind, quorum, isDirect, ...request }: RingRequest): Promise<string> {
+  async send({ kind, quorum, isDirect, continues, ...request }: RingRequest): Promise<string> {
     const { app } = this;
     const command = { [kind]: { ...request, [kind === 'get' ? 'r' : 'w']: quorum } };
     if (isDirect) return this.#finished(await app.actions.command(command));
-    const id = await this.#command([command]);
+    const id = await this.#history.continuing(continues, () => this.#command([command]));
     // Without a timeline or a guide, nothing else would play the request.
     if (id && !app.ui.offers().timeline && !app.guide.isOpen) app.playback.play();
     return id;
@@ -285,7 +279,9 @@ export class SimulatedPort implements RingPort {
     // In a lesson, a command may begin a detour.
     if (!isWhiteboard(this.app)) return actions.act(first, further);
     await this.clock.beforeAction();
-    return actions.command(first, further, 'visitor');
+    const id = await actions.command(first, further, 'visitor');
+    if (pauseOf(this.app)) this.clock.play();
+    return id;
   }
 
   situation(): ShopSituation | null {

@@ -2,6 +2,7 @@
 
 import firstMinute from '../../../content/first-minute.json';
 import sixNodes from '../../../content/six-nodes.json';
+import type { BoardForm } from '../../../shared/generated/scenario';
 import type { Step } from './format';
 
 export interface ScenarioJson {
@@ -11,6 +12,7 @@ export interface ScenarioJson {
   config?: Record<string, unknown>;
   guide?: Step[];
   detours?: boolean;
+  board?: BoardForm;
   script?: { at_ms: number; [act: string]: unknown }[];
   [field: string]: unknown;
 }

@@ -5,6 +5,7 @@ import { checkKey } from '../../../shared/key';
 import { listed } from '../../../shared/prose.ts';
 import { membersIn, runningIn } from '../../engine/members';
 import type { OpKind, OpView, Version } from '../../engine/types';
+import type { Draft } from '../../state/board-value';
 import { obstacleToDelete } from '../../state/obstacles';
 import type { Receipt, RingPort, RingRequest } from '../../state/ring-port';
 import type { ShopSituation } from '../../state/shop/situation';
@@ -13,12 +14,7 @@ import { groupOf } from '../node-groups';
 
 export type Metadata = Record<string, string>;
 
-/** What a visitor has entered in a card. `via` is empty until she has chosen a node. */
-export interface Draft {
-  key: string;
-  value: string;
-  via: string;
-}
+export type { Draft };
 
 /** By default, a write passes the client's own latest context. */
 export type ContextChoice = { is: 'own' | 'none' } | { is: 'other'; id: string };
@@ -154,12 +150,13 @@ export class KeyClient {
     const content = contentOf(kind, value, metadata);
     if (this.ring.untilStarted) await this.ring.untilStarted();
     await this.show(key);
-    const request = { key, client: this.name, via: this.#via(key) };
+    const request: Omit<RingRequest, 'kind'> = { key, client: this.name, via: this.#via(key) };
     const isChosen = this.chosenContext.is !== 'own';
     if (kind === 'delete' && !isChosen && !this.lastSeen(key)) {
       const read = await this.outcomeOf(await this.#begin({ ...request, kind: 'get' }));
       const wasUndone = !read;
       if (wasUndone) return;
+      if (this.ring.history) request.continues = read.id;
     }
     const context = kind === 'get' ? undefined : (seen ?? this.contextFor(key));
     const { versioning } = this.ring.run;
