@@ -108,7 +108,7 @@ test('a copy keeps its way back after Start over, and leaves the visitor’s own
   await board.type('Ann', 'Key', 'mine');
   await board.send('Ann', 'Put', 'write of mine');
   await board.choose(page, 'N', '1');
-  await expect(board.caption).toContainText('replayed with N = 1');
+  await expect(board.caption).toContainText('With N = 1, your actions');
   await page.goto('/?lesson=2&step=3');
   await expect(page.locator('.app')).toHaveAttribute('aria-busy', 'false');
   await board.button('Whiteboard').click();

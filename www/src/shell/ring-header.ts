@@ -38,7 +38,7 @@ export function ringHeader(parts: Parts): TemplateResult {
   const { isPhone } = app.ui;
   const origin = originOf(app);
   const menus = html`${isPhone && modes.active.place !== 'shop' ? nothing : switchOf(parts)}
-    ${origin ? nothing : [modes.whiteboard.loaded?.boardsButton(), runButton(parts)]} ${views.menu()} ${isPhone ? nothing : settingsButton(parts)}
+    ${origin ? nothing : runButton(parts)} ${views.menu()} ${isPhone ? nothing : settingsButton(parts)}
     <span class="quiet checks" role="group" aria-label="Checks">${checksSummary(app)}</span>
     ${isPhone ? nothing : classButton(parts)}`;
   const hasMenus = !isPhone || !isWhiteboard(app);

@@ -94,11 +94,6 @@ export class SimulatedWhiteboard {
     this.figure?.stop();
   }
 
-  /** The header's button. An embedded whiteboard keeps no boards. */
-  boardsButton(): TemplateResult | typeof nothing {
-    return this.#port.history?.storesBoards ? this.#boards.button() : nothing;
-  }
-
   #open({ file, id, stamp }: StoredBoard): void {
     const { app } = this.parts;
     const { history } = this.#port;
@@ -271,7 +266,8 @@ export class SimulatedWhiteboard {
     const hasGlyphs = app.ui.view === 'messages' || (this.#showsRing && !this.#hasOwnRing);
     const tools: Tool[] = isWhiteboard(app) ? [] : ['heal'];
     if (hasGlyphs) tools.push('legend');
-    return ringControls(this.#board, tools.length > 0 ? widgets.tools(tools) : nothing);
+    const boards = this.#port.history?.storesBoards ? this.#boards.button() : nothing;
+    return ringControls(this.#board, [tools.length > 0 ? widgets.tools(tools) : nothing, boards]);
   }
 
   /** The table and the open node would answer a lesson's question. */
@@ -303,7 +299,7 @@ export class SimulatedWhiteboard {
   #phoneTools(widgets: Widgets): TemplateResult {
     const { parts } = this;
     const menus = isWhiteboard(parts.app)
-      ? [this.boardsButton(), runButton(parts), parts.views.menu(), settingsButton(parts)]
+      ? [runButton(parts), parts.views.menu(), settingsButton(parts)]
       : nothing;
     return html`<div class="board-tools">${switchOf(parts)} ${menus} ${this.#runTools()}</div>
       ${isWhiteboard(parts.app) ? nothing : widgets.settings()}`;

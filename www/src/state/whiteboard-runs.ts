@@ -95,7 +95,7 @@ export function continueFirstMinute(app: Deps): Promise<void> {
 const NOTES = {
   figure: 'This is a new whiteboard, because the lesson’s figure has no ring to copy.',
   question:
-    'This is the lesson’s ring. Its keys are hidden until you act, because a question is open.',
+    'This is the lesson’s ring. Its keys and messages are hidden until you act, because a question is open.',
 };
 
 /** Opens a paused copy of the run, without its guide and its later script. */

@@ -173,7 +173,7 @@ test('the quorums that N has lowered return with it, and a second Undo skips no 
     [{ n: 4, r: 2, w: 3 }, [3, 2]],
   ]);
   expect(tab.caption()).toBe(
-    'Your actions were replayed with N = 4. Every request ended as before, and every key has the same value.',
+    'With N = 4, your actions were replayed. Every request ended as before, and every key has the same value.',
   );
   for (const n of [2, 1, 3]) {
     await board.go('undo');
@@ -194,7 +194,7 @@ test('a replay names each request and key that differs, and later writes keep a 
   await board.setN(1);
   await tab.settle();
   expect(tab.caption()).toBe(
-    'Your actions were replayed with N = 1. 1 request ended differently, and 1 key has another value.',
+    'With N = 1, your actions were replayed. 1 request ended differently, and 1 key has another value.',
   );
   expect(board.differences.map((one) => plainText(differenceSentence(app.run, one)))).toEqual([
     'Bob’s read of cart:ann returned nothing. Before, it returned “milk”.',

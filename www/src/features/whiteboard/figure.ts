@@ -2,7 +2,8 @@
 
 import { nothing, svg } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import { isBackground, isRestoring } from '../../engine/frame';
+import { isBackground, isRestoring, LOST_KIND } from '../../engine/frame';
+import { pauseOf } from '../../state/board-value';
 import { EXCHANGE_MS } from '../../state/detection';
 import { showsGossip } from '../../state/gossip-switch';
 import type { RingExchange } from '../../state/ring-port';
@@ -55,7 +56,7 @@ export class BoardFigure extends RingFigure {
   }
 
   protected override get labelling(): Labelling {
-    return 'copies';
+    return pauseOf(this.board.ring)?.hidesKeys ? 'none' : 'copies';
   }
 
   protected override get standsAtTokens(): boolean {
@@ -74,7 +75,9 @@ export class BoardFigure extends RingFigure {
 
   protected override sceneChanges(): Partial<Scene> {
     const { rate, pace } = this.board.ring.clock;
-    return { rate, playing: pace.is !== 'paused', hidden: HIDDEN };
+    // Where a message goes could answer a lesson's question.
+    const hidden = pauseOf(this.board.ring)?.hidesKeys ? [LOST_KIND, ...GLYPHS.keys()] : HIDDEN;
+    return { rate, playing: pace.is !== 'paused', hidden };
   }
 
   protected override choose(thing: SVGGElement): void {

@@ -52,7 +52,7 @@ export function historySentence(names: Names, report: HistoryReport): string {
   const { change } = report;
   if (report.is !== 'replay')
     return `You ${report.is === 'undo' ? 'undid' : 'redid'} ${changeText(names, change)}.`;
-  const replay = `Your actions were replayed with ${change.is === 'n' ? `N = ${change.n}` : 'the new settings'}.`;
+  const replay = `With ${change.is === 'n' ? `N = ${change.n}` : 'the new settings'}, your actions were replayed.`;
   const countOf = (kind: Difference['is']) =>
     report.differences.filter(({ is }) => is === kind).length;
   const [requests, keys] = [countOf('request'), countOf('key')];
