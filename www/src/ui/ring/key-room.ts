@@ -28,10 +28,13 @@ export function hasRoomFor(entries: readonly KeyEntry[], lineLength = LINE_LENGT
 }
 
 /** Omits the count of the keys that have all their replicas, if another entry counts the rest. */
-export function withoutHealthyKeys(entries: KeyEntry[]): KeyEntry[] {
+export function withoutHealthyKeys(
+  entries: KeyEntry[],
+  words: (count: number) => string,
+): KeyEntry[] {
   const isShort = ({ marks }: KeyEntry): boolean => marks[0] === 'short';
   if (!entries.some(isShort)) return entries;
   return entries
     .filter(({ marks }) => marks[0] !== 'whole')
-    .map((it) => (isShort(it) ? { ...it, text: 'under-replicated' } : it));
+    .map((it) => (isShort(it) ? { ...it, text: words(it.count ?? 0) } : it));
 }

@@ -1,5 +1,6 @@
 /** Decides what the shop's ring shows now. The drawing and its key are both made from the result. */
 
+import { plural } from '../../../shared/prose.ts';
 import type { HealthReport, HintGroup, SampledRequest } from '../../engine/types';
 import type { RunView } from '../../state/run-store';
 import type { Flight, RecoveryScene } from '../../state/shop/recovery';
@@ -10,6 +11,7 @@ import type { Spotlight } from '../../state/ui-state';
 import { ENTRIES_MAX, type KeyEntry } from '../mark-key';
 import type { Mark } from '../marks';
 import { type KeyChoice, stateEntries } from '../shop/key-states';
+import { SMALL_RING } from '../tint';
 import { drawable, type FollowedRequest, isAffected } from './followed-request';
 import type { Split } from './geometry';
 import { hasRoomFor, withoutHealthyKeys } from './key-room';
@@ -109,7 +111,11 @@ function activityOf(
   if (!sampled) return { entries: [] };
   const sample = drawable(run, sampled);
   // A rush alone is about the requests that are not served.
-  const candidates = sample.filter(({ outcome }) => hasFault(run, report) || outcome === 'failed');
+  // Among many nodes, one of which is down, a read with siblings would only displace a sloppy write.
+  const skipsSiblings = run.frame.nodes > SMALL_RING && run.snap?.ring.cuts.length === 0;
+  const candidates = sample.filter(({ outcome }) =>
+    hasFault(run, report) ? !(skipsSiblings && outcome === 'siblings') : outcome === 'failed',
+  );
   // An affected request has arrows to its fallback nodes.
   const followed = isTroubled && !hidesHints(framing) && follower.current(run, candidates, speed);
   if (followed) return { followed, entries: [requestEntry(followed, isBrief)] };
@@ -188,7 +194,7 @@ function withNews(faults: KeyEntry[], news: KeyEntry | undefined): KeyEntry[] {
   const last = faults.at(-1);
   if (!news) return faults;
   return last && news.marks[0] === 'suspected'
-    ? faults.with(-1, { ...last, further: news })
+    ? faults.with(-1, { ...last, text: last.text?.replace(/^nodes? /, ''), further: news })
     : [...faults, news];
 }
 
@@ -235,10 +241,18 @@ export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing
   const isBrief = !fits(...shortened(statesOf(false)), ...reserved);
   // The explanation of a hint is the last to go.
   const briefly = reserved.map((it) => (it === REQUEST_ENTRY ? BRIEF_REQUEST_ENTRY : it));
-  const all = statesOf(isBrief, isBrief && !fits(...shortened(statesOf(true, false)), ...briefly));
+  const brief = statesOf(
+    isBrief,
+    isBrief && !fits(...shortened(statesOf(true, false)), ...briefly),
+  );
+  // Beside news, the count of healthy carts goes before any explanation does.
+  const lacking = (count: number) =>
+    `${plural(count, subject.noun)} ${plural(count, 'lacks', 'lack')} a replica`;
+  const explained = withoutHealthyKeys(statesOf(false), lacking);
+  const all = isBrief && news && fits(...explained, ...briefly) ? explained : brief;
   const hasRoom = (entries: KeyEntry[]): boolean =>
     hasRoomFor([...shortened(entries), ...briefly, ...ofGossip], viewing.lineLength);
-  const states = !gossip || hasRoom(all) ? all : withoutHealthyKeys(all);
+  const states = !gossip || hasRoom(all) ? all : withoutHealthyKeys(all, () => 'under-replicated');
   // A ring whose key is full draws no request on top.
   const isStill =
     spotlight || hasCards || isRecovering || states.filter(isNeeded).length >= ENTRIES_MAX;
