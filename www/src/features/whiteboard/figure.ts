@@ -9,7 +9,6 @@ import { showsGossip } from '../../state/gossip-switch';
 import type { RingExchange } from '../../state/ring-port';
 import { reused } from '../../state/same';
 import { GLYPHS } from '../../ui/glyphs';
-import { keyLabel } from '../../ui/key-form/key-result';
 import { stateWord } from '../../ui/names';
 import { drawEdge } from '../../ui/ring/activity';
 import type { Labelling } from '../../ui/ring/annotations';
@@ -21,6 +20,7 @@ import type { Scene } from '../../ui/ring/scene';
 import type { LiveGeometry } from '../../ui/ring/sockets';
 import type { Board } from './board';
 import { boardGeometry } from './geometry';
+import { keyLabels } from './key-labels';
 import { drawKeyNames } from './key-names';
 
 /** Gossip has arrows of its own, and of anti-entropy only the records matter. */
@@ -96,8 +96,9 @@ export class BoardFigure extends RingFigure {
     const suspicions = guided ? [guided] : this.#suspicions(g);
     const boxes = suspicions.flatMap((one) => one.boxes);
     const { run } = this.board.ring;
+    const labels = keyLabels(run, this.board.keys);
     const keys = this.keyNames().map((key) => ({
-      name: keyLabel(run, key),
+      name: labels.get(key) ?? key,
       angle: run.spots.get(key)?.angle ?? 0,
     }));
     const names = drawKeyNames(g, keys, boxes);

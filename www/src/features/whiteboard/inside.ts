@@ -4,11 +4,12 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { Version } from '../../engine/types';
 import type { KnownHeartbeat, NodeHost } from '../../state/ring-port';
 import { bytes, count, figure, valueText } from '../../state/text';
-import { briefVersions, keyLabel } from '../../ui/key-form/key-result';
+import { briefVersions } from '../../ui/key-form/key-result';
 import { markIcon } from '../../ui/marks';
 import { nodeTag } from '../../ui/node-tag';
 import { SMALL_RING } from '../../ui/tint';
 import type { Board } from './board';
+import { keyLabels } from './key-labels';
 
 const COPIES_MAX = 12;
 
@@ -54,13 +55,15 @@ export function insidePanel(board: Board): TemplateResult | typeof nothing {
   if (!inside) return nothing;
   const { run } = board.ring;
   const { name, isRunning, copies, peers } = inside;
+  const shown = copies.slice(0, COPIES_MAX);
+  const labels = keyLabels(run, [...board.keys, ...shown.map(({ key }) => key)]);
   const close = ({ currentTarget }: Event): void => {
     const column = (currentTarget as Element).closest('section')?.parentElement;
     column?.querySelector<HTMLElement>('thead [aria-pressed=true]')?.focus();
     board.openNode(-1);
   };
   const copy = ({ key, versions, hintFor }: Inside['copies'][number]) => html`<div>
-    <dt><span translate="no">${keyLabel(run, key)}</span>
+    <dt><span translate="no">${labels.get(key)}</span>
       ${hintFor ? html`<em>${markIcon('hint')} hint for ${nodeTag(run, hintFor)}</em>` : nothing}</dt>
     <dd>${briefVersions(run, versions)}</dd></div>`;
   const { host } = board.ring;
@@ -70,7 +73,7 @@ export function insidePanel(board: Board): TemplateResult | typeof nothing {
   return html`<section class="board-panel board-inside" aria-label="Inside ${name}">
     <div class="board-head"><h2>Inside ${nodeTag(run, name)}</h2>
       <button class="quiet" @click=${close}>Close</button></div>
-    ${copies.length > 0 ? html`<dl>${copies.slice(0, COPIES_MAX).map(copy)}</dl>` : empty}
+    ${copies.length > 0 ? html`<dl>${shown.map(copy)}</dl>` : empty}
     ${others > 0 ? html`<p>It stores ${count(others, 'other key')}.</p>` : nothing}
     ${isRunning ? nothing : html`<p>${absenceText(host)}</p>`}
     ${peers.length > 0 ? heartbeatTable(board, peers) : nothing}

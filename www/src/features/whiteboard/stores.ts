@@ -3,13 +3,13 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import type { KeyView } from '../../engine/types';
-import { keyLabel } from '../../ui/key-form/key-result';
 import { markIcon } from '../../ui/marks';
 import { nodeTag } from '../../ui/node-tag';
 import { type CopyStatement, copyStatements } from '../../ui/ring/label-statements';
 import { sign } from '../../ui/sign';
 import { SMALL_RING } from '../../ui/tint';
 import type { Board } from './board';
+import { keyLabels } from './key-labels';
 
 /** The marks of this many nodes fit beside a key's name. */
 const NARROW_MAX = 7;
@@ -67,6 +67,7 @@ export function storesOf(board: Board): Stores {
 export function storesTable(board: Board): TemplateResult {
   const { run, ui } = board.ring;
   const { nodes, rows } = storesOf(board);
+  const labels = keyLabels(run, board.keys);
   const heading = (name: string) => {
     const index = run.nodeIndex(name);
     const isOpen = ui.selection.node === index;
@@ -81,7 +82,7 @@ export function storesTable(board: Board): TemplateResult {
   const row = ({ key, cells }: Stores['rows'][number]) => {
     const isSelected = key === ui.selection.key;
     return html`<tr class=${isSelected ? 'is-selected' : ''} @click=${() => board.showKey(key)}>
-      <th scope="row"><button translate="no" aria-pressed=${isSelected}>${keyLabel(run, key)}</button></th>
+      <th scope="row"><button translate="no" aria-pressed=${isSelected}>${labels.get(key)}</button></th>
       ${nodes.map((name) => cell(cells.get(name)))}</tr>`;
   };
   const used = new Set(rows.flatMap(({ cells }) => [...cells.values()]));

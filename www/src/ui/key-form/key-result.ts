@@ -37,8 +37,6 @@ export function clockLabel(run: RunView, version: Version, siblings: readonly Ve
   return dot ? `dot ${dot}` : `[${clockText(version.clock)}]`;
 }
 
-export const keyLabel = (run: RunView, key: string): string => visible(shortened(run.keyName(key)));
-
 export const valueLabel = ({ value }: Version): string =>
   visible(shortened(valueText(value))) || '(empty)';
 
