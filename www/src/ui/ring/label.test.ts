@@ -21,3 +21,8 @@ test('a narrow card wraps its title and its value, and is spoken as before', () 
 test('siblings keep one line each', () => {
   expect(narrow(CART, CART).lines.map(({ text }) => text)).toEqual([CART.text, CART.text]);
 });
+
+test('a long cart keeps its newest item', () => {
+  const { spoken } = narrow({ kind: 'datum', text: 'milk, eggs, jam, tea, rice, figs' });
+  expect(spoken).toBe('milk, eggs…tea, rice, figs');
+});

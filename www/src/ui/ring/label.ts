@@ -45,6 +45,7 @@ export interface Style {
 
 const BAR_PX = 6;
 const CHARACTERS_MAX = 26;
+const VALUE_END = 15;
 const NARROW_ITEMS = /\S.{0,10}(,(?= )|.?$)|\S.*?(,(?= )|$)/g;
 const NARROW_WORDS = /\S.{0,11}(?= |$)|\S+/g;
 let context: CanvasRenderingContext2D | null = null;
@@ -64,7 +65,7 @@ function wrapped({ kind, text }: Line, all: readonly Line[]): string[] {
   return (isSole && text.match(NARROW_ITEMS)) || [text];
 }
 
-/** Lays out a label. Long lines end in an ellipsis. */
+/** Lays out a label. Long lines are shortened with an ellipsis. */
 export function typeset(label: Label, { size, scale, isShort, isNarrow }: Style): Typeset {
   const padding = size * 0.55;
   let y = padding * 0.6;
@@ -73,7 +74,10 @@ export function typeset(label: Label, { size, scale, isShort, isNarrow }: Style)
     .filter(({ short }) => !isShort || short !== '')
     .map(({ kind, text: long, short = long }) => {
       const whole = isShort ? short : long;
-      const text = whole.length > CHARACTERS_MAX ? `${whole.slice(0, CHARACTERS_MAX - 1)}…` : whole;
+      // A value keeps its end, where a cart has its newest item.
+      const end = kind === 'datum' ? whole.slice(-VALUE_END) : '';
+      const start = whole.slice(0, CHARACTERS_MAX - 1 - end.length);
+      const text = whole.length > CHARACTERS_MAX ? `${start}…${end}` : whole;
       return { kind, text };
     });
   const hasSiblings = shown.filter(({ kind }) => kind === 'datum').length > 1;
