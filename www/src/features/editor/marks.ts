@@ -27,6 +27,8 @@ export interface Shown {
   mistake: ScenarioError | null;
   /** The requests, nodes and terms that a valid lesson names, but that do not exist. */
   unknown: readonly ScenarioError[];
+  /** The predictions of a valid lesson that do not have exactly one true choice. */
+  undecided: readonly ScenarioError[];
   entries: readonly Entry[];
   now: number;
   /** The results of the `expect` entries that have run, in the order of time. */
@@ -37,7 +39,7 @@ export const tell = StateEffect.define<Partial<Shown>>();
 
 /** What was told last, its places moved along by what was typed since. */
 export const shown = StateField.define<Shown>({
-  create: () => ({ mistake: null, unknown: [], entries: [], now: 0, expects: [] }),
+  create: () => ({ mistake: null, unknown: [], undecided: [], entries: [], now: 0, expects: [] }),
   update(value, { effects, changes, docChanged }) {
     let next = value;
     if (docChanged) {
@@ -48,8 +50,10 @@ export const shown = StateField.define<Shown>({
       const { mistake } = next;
       const entries = next.entries.map((one) => ({ ...one, place: one.place && moved(one.place) }));
       const unknown = next.unknown.map((one) => ({ ...one, place: moved(one.place) }));
+      const undecided = next.undecided.map((one) => ({ ...one, place: moved(one.place) }));
       next = {
         ...next,
+        undecided,
         entries,
         unknown,
         mistake: mistake && { ...mistake, place: moved(mistake.place) },
@@ -60,9 +64,9 @@ export const shown = StateField.define<Shown>({
   },
 });
 
-/** An invalid text has one error. Only a valid one is checked for unknown names. */
-export const errorsOf = ({ mistake, unknown }: Shown): readonly ScenarioError[] =>
-  mistake ? [mistake] : unknown;
+/** An invalid text has one error. Only a valid one is checked for unknown names and predictions. */
+export const errorsOf = ({ mistake, unknown, undecided }: Shown): readonly ScenarioError[] =>
+  mistake ? [mistake] : [...unknown, ...undecided];
 
 /** Returns each failed `expect` with its place in the text. */
 export function failures({ entries, expects }: Shown): { place: [number, number]; why: string }[] {

@@ -24,6 +24,7 @@ import { coloured, errorsOf, failures, margin, mistakes, type Shown, shown, tell
 import { markOf, newOwn, type Own, owned, reviseOwn } from './own';
 import { STARTER } from './starter';
 import { laidOut } from './text';
+import { undecidedPredictions } from './undecided';
 import { unknownTerms } from './unknown-terms';
 import styles from './writing.css?inline';
 
@@ -231,13 +232,23 @@ export class Writing {
         const entries = (source.script ?? []).map((entry, i) => ({ entry, place: told.lines[i] }));
         const unknown = [...told.unknown, ...unknownTerms(source, text)];
         unknown.sort((a, b) => a.place[0] - b.place[0]);
-        this.#show({ mistake: null, unknown, entries });
+        this.#show({ mistake: null, unknown, undecided: [], entries });
         await this.#play(told.scenario, source);
+        // An unknown name would also make its prediction fail.
+        if (unknown.length === 0) this.#app.ui.guard(this.#checkPredictions(source, text));
       }
       this.#changed();
     } catch (error) {
       this.#app.ui.say(error);
     }
+  }
+
+  async #checkPredictions(source: ScenarioJson, text: string): Promise<void> {
+    const isOutdated = (): boolean => this.#isStopped || text !== this.#text;
+    const undecided = await undecidedPredictions(this.#app.session, source, text, isOutdated);
+    if (isOutdated() || undecided.length === 0) return;
+    this.#show({ undecided });
+    this.#changed();
   }
 
   /** The ring goes on from its moment: what the new text does not change is not played again. */
@@ -355,6 +366,7 @@ export class Writing {
     const problems = [
       this.#mistake && '1 error',
       marks.unknown.length && count(marks.unknown.length, 'unknown name'),
+      marks.undecided.length && count(marks.undecided.length, 'faulty prediction'),
       failed && `${count(failed, 'expectation')} failed`,
     ];
     const problem = problems.find(Boolean);
