@@ -11,6 +11,8 @@ export interface Entry {
   /** A short text at its end, such as a lesson's length. */
   status?: string;
   isDone?: boolean;
+  /** Whether the status stays beside the tick of an entry that is done. */
+  keepsStatus?: boolean;
   isCurrent?: boolean;
   open(event: Event): void;
 }
@@ -41,8 +43,8 @@ export function search(groups: readonly Group[], query: string): Group[] {
 
 /** A compact entry shows its description only as a tooltip, which screen readers read too. */
 export function entryButton(entry: Entry, isCompact = false): TemplateResult {
-  const { name, about, status, isDone, isCurrent, open } = entry;
-  const done = html`${sign('ok')}<span class="unseen">done</span>`;
+  const { name, about, status, isDone, keepsStatus, isCurrent, open } = entry;
+  const done = html`${keepsStatus ? `${status} ` : nothing}${sign('ok')}<span class="unseen">done</span>`;
   return html`<button class="offer" aria-current=${isCurrent ? 'true' : nothing}
     title=${isCompact && about ? about : nothing} @click=${open}><b>${name}</b>
     ${about && !isCompact ? html`<span>${about}</span>` : nothing}

@@ -6,6 +6,7 @@ import { LECTURE, LESSONS, type Lesson } from '../../state/content/lessons';
 import { splitTitle } from '../../state/content/scenarios';
 import { storedAnswers, storedLaterSteps, storedProgress } from '../../state/guide/done';
 import { isMissed, lessonToContinue, progressOf, questionsOf } from '../../state/guide/progress';
+import { storedOpenSteps } from '../../state/open-step';
 import { toLesson } from '../../state/place';
 import type { Entry, Group } from './entry';
 
@@ -31,14 +32,16 @@ export interface Course {
 
 export function courseOf(app: Deps): Course {
   const [stored, laterSteps, answers] = [storedProgress(), storedLaterSteps(), storedAnswers()];
+  const openSteps = storedOpenSteps();
   const missedIn = (lesson: Lesson) => questionsOf(lesson, answers).filter(isMissed).length;
   const upcoming = lessonToContinue(LESSONS, stored);
   const entryOf = (lesson: Lesson): Entry => {
     const { number, title, note, terms, steps, minutes } = lesson;
-    const { state, step } = progressOf(lesson, stored);
+    const { state, step: taken } = progressOf(lesson, stored);
     const [name, about] = splitTitle(title);
     const missed = missedIn(lesson);
     const reached = Number(stored[title]) || 0;
+    const step = state === 'started' && openSteps[title] === reached + 1 ? reached + 1 : taken;
     const later = laterSteps[title]?.filter((one) => one > reached && one <= steps) ?? [];
     // The reader goes on to the lesson's end, and then returns to what is missing.
     const onward = state === 'done' || later.includes(steps) ? step : Math.max(step, ...later);
@@ -53,7 +56,8 @@ export function courseOf(app: Deps): Course {
       about,
       keywords: `lesson ${note} ${terms.join(' ')}`,
       status,
-      isDone: state === 'done' && missed === 0,
+      isDone: state === 'done',
+      keepsStatus: missed > 0,
       isCurrent: lesson === upcoming,
       open: app.ui.link({ ...toLesson(number), step: onward - 1 }),
     };

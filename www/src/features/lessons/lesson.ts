@@ -13,6 +13,7 @@ import '../../state/detour';
 import { adjacentStop, currentPart, routeOf } from '../../state/lecture';
 import { bookmarkLecture } from '../../state/lecture-bookmark';
 import { slideOfLecture } from '../../state/lecture-place';
+import { storeOpenStep } from '../../state/open-step';
 import { TO_SHOP } from '../../state/place';
 import { gossipBookmark } from '../../state/shop/stories';
 import { compareUnderPartition, openRush } from '../../state/shop-runs';
@@ -53,6 +54,7 @@ export function lesson(app: Deps, controls: unknown): TemplateResult {
   const { step, shown, screen, steps, at, phase, scenario, detour } = guide;
   if (!step || !shown) return html``;
   bookmarkLecture(app);
+  storeOpenStep(app);
   const isWall = guide.isPresented;
   const slide = detour ? undefined : slideOfLecture(app);
   const hasNoPicture = Boolean(step.quiz ?? step.recap) && !shown.look && !shown.table;

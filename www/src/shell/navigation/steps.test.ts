@@ -2,14 +2,18 @@
 
 import * as fc from 'fast-check';
 import { beforeEach, expect, test, vi } from 'vitest';
+import openSteps from '../../../../tests/fixtures/open-steps.json';
+import { entryButton } from '../../features/course/entry';
 import { courseOf } from '../../features/course/lessons';
 import { coreSummary, revise } from '../../features/course/revision';
+import { textOf } from '../../features/figures/test-support';
+import { lesson as lessonPanel } from '../../features/lessons/lesson';
 import { isLessonUnchanged, stepQuery } from '../../features/share/step-link';
 import type { App } from '../../state/app';
 import { type Step, verdictOf } from '../../state/content/format';
 import { LESSONS } from '../../state/content/lessons';
 import { screensOf } from '../../state/content/screens';
-import { storedAnswers, storedProgress } from '../../state/guide/done';
+import { keepAnswer, keepDone, storedAnswers, storedProgress } from '../../state/guide/done';
 import { toLesson, toStep } from '../../state/place';
 import { clickOn } from '../../state/ways';
 import { paramsIn } from './parameters';
@@ -211,6 +215,26 @@ test('a closing summary counts when the reader jumps to it from the step before'
   while (app.guide.at < length - 2 || app.guide.phase !== 'over') await clickOn(app);
   await app.guide.jump(length - 1);
   expect(progress()).toEqual([length]);
+});
+
+test('the course map names the task at which the reader stands', async () => {
+  const { app, go } = await openPage();
+  await go(toLesson(3));
+  while (app.guide.phase !== 'task') await readOn(app);
+  lessonPanel({ ...app, speaker: {} }, '');
+  expect(JSON.parse(stored.get('dynamo-playground.open-steps'))).toEqual(openSteps);
+  const { at, steps } = app.guide;
+  expect(courseOf(app).next?.status).toBe(`step ${at + 1} of ${steps.length}`);
+});
+
+test('a lesson that counts as done has a tick, also with a question to revise', async () => {
+  const { app } = await openPage();
+  const [{ title, steps, scenario }] = LESSONS;
+  for (let step = 1; step <= steps; step++) keepDone(title, step);
+  keepAnswer('1', scenario.guide.findIndex(({ ask }) => ask) + 1, false);
+  const { summary, units } = courseOf(app);
+  expect(summary).toMatch(/^1 of/);
+  expect(textOf(entryButton(units[0].entries[0]))).toMatch(/1 to revise.*done$/);
 });
 
 test('a skipped task does not count', async () => {
