@@ -109,10 +109,10 @@ class TaskControls {
 
   #chosen(control: Control, field: Field): string {
     const options = this.#options(control, field).map(([value]) => value);
-    const shown = field === 'key' ? this.app.guide.step?.look?.key : '';
-    const choice = this.#choices.get(control)?.[field] ?? shown ?? '';
-    // A choice of context stands for the latest read.
-    if (field === 'context') return choice && (options.at(-1) ?? '');
+    const own = this.#choices.get(control)?.[field];
+    // A write has the latest read's context, unless the reader has chosen none since.
+    if (field === 'context') return own === '' ? '' : (options.at(-1) ?? '');
+    const choice = own ?? (field === 'key' ? this.app.guide.step?.look?.key : '') ?? '';
     return options.includes(choice) ? choice : (options[0] ?? '');
   }
 
@@ -155,6 +155,9 @@ class TaskControls {
       const of = (field: Field) => this.#chosen(control, field);
       const chosen = { key: of('key'), value: of('value'), via: of('via'), context: of('context') };
       if (control.action !== 'join') ui.select({ tab: 'key', key: chosen.key });
+      for (const [other, choices] of this.#choices) {
+        if (control.action === 'get' && other.name === control.name) delete choices.context;
+      }
       void actions.act(commandOf(control, chosen, run.snap?.ops ?? []));
     }
   }
