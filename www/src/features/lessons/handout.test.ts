@@ -1,7 +1,7 @@
 import { expect, test } from 'vitest';
 import { plain } from '../../state/content/format';
 import { LESSONS } from '../../state/content/lessons';
-import { handout } from './handout';
+import { addressOf, handout } from './handout';
 
 test('a handout asks what the lesson asks, and has what happens at its foot', () => {
   const guide = [
@@ -47,6 +47,25 @@ test.each(LESSONS)('in lesson $number, each prediction and task ends its page', 
   expect(pages.map((page) => textOf(lastWorkOf(page)))).toEqual(
     expect.arrayContaining(works.map(plain)),
   );
+});
+
+test.each([
+  [{ kind: 'lesson', id: '2' }, 'at http://here/?lesson=2<'],
+  [
+    { kind: 'scenario', id: 'https://a.test/x.json?a&b' },
+    '?scenario=https://a.test/x.json%3Fa%26b<',
+  ],
+  [{ kind: 'scenario', id: '{"version":1}' }, 'ask its author'],
+  [{ kind: 'own' }, 'ask its author'],
+] as const)('the handout of %j gives no address but the lesson’s own', (subject, text) => {
+  expect(handout({}, addressOf(subject, 'http://here/'), [])).toContain(text);
+});
+
+test('the predictions of a short lesson share a page', () => {
+  const ask = { question: 'So?', choices: [{ text: 'Yes', when: {} }], right: 'R', wrong: 'W' };
+  const page = handout({ guide: Array(3).fill({ say: 'One.', ask }) }, '', []);
+  expect(page).toContain('class="short"');
+  expect(page).not.toContain('turn the page');
 });
 
 test('screens share a picture, but a question has it again', () => {

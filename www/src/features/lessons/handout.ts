@@ -4,6 +4,7 @@ import { plain, type Screen, type Step, type Table, withAsk } from '../../state/
 import { termsIn } from '../../state/content/glossary';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import { screenOf, screensOf } from '../../state/content/screens';
+import type { Subject } from '../../state/content/subject';
 
 /** The pictures of a step, as SVG. */
 export interface StepPictures {
@@ -22,8 +23,9 @@ const STYLE = `
   section { display: flow-root; break-inside: avoid; margin-bottom: 2mm; }
   figure { float: right; width: 104mm; margin: 0 0 0 4mm; }
   img { display: block; margin: auto; max-width: 100%; zoom: .68; }
+  .short img { max-height: 100mm; }
   .stop { border-top: .3mm dashed; font-style: italic; margin: 2mm 0 0; clear: both; }
-  section:has(.stop) { break-after: page; }
+  .long section:has(.stop) { break-after: page; }
   ul { list-style: "☐  "; margin: 1mm 0; padding-left: 6mm; }
   ul li { margin: 0; }
   li p { margin: 0 0 1.2mm; }
@@ -34,10 +36,28 @@ const STYLE = `
   h2 { font-size: 11pt; margin: 3mm 0 1mm; }
   footer p, .terms p { margin: 0 0 1mm; }
   .terms { font-size: 9pt; margin-bottom: 3mm; }
-  footer { break-before: page; break-before: right; }
+  footer { break-before: page; }
+  .long footer { break-before: right; }
   footer figure { width: 84mm; }`;
 
-const STOP = '<p class="stop">Answer before you turn the page.</p>';
+/** A handout with no more screens is short: its questions share a page, and its answers are overleaf. */
+const SHORT_SCREENS_MAX = 6;
+const STOPS = {
+  long: '<p class="stop">Answer before you turn the page.</p>',
+  short: '<p class="stop">Cover what follows until you have answered.</p>',
+};
+/** Nobody types a longer address from paper. */
+const ADDRESS_MAX = 200;
+
+type Length = keyof typeof STOPS;
+
+/** Returns where a lesson opens, or '' if it has no address that can be typed. */
+export function addressOf(subject: Subject, page: string): string {
+  if (subject.kind === 'lesson') return `${page}?lesson=${subject.id}`;
+  if (subject.kind !== 'scenario' || /^\{|#run=/.test(subject.id)) return '';
+  const address = `${page}?scenario=${encodeURIComponent(subject.id).replace(/%2F|%3A/g, decodeURIComponent)}`;
+  return address.length > ADDRESS_MAX ? '' : address;
+}
 
 /** Texts are texts, whatever stands in them. */
 const escaped = (text: string): string =>
@@ -79,7 +99,13 @@ function workOf({ ask, do: task, recap }: Step): string {
 }
 
 /** A picture or a table is printed once for the screens that share it, and again for a question. */
-function stepOf(step: Step, at: number, isLast: boolean, pictures?: StepPictures): string {
+function stepOf(
+  step: Step,
+  at: number,
+  isLast: boolean,
+  length: Length,
+  pictures?: StepPictures,
+): string {
   const hasWork = Boolean(step.ask ?? step.do);
   // What follows a prediction or a task shows its result, and the terms can answer the last quiz.
   const endsPage = hasWork && (!step.quiz || isLast);
@@ -90,7 +116,7 @@ function stepOf(step: Step, at: number, isLast: boolean, pictures?: StepPictures
     const isNew = isFirst || own?.join() !== pictures?.screens[number - 1]?.join();
     const hasTable = isFirst || screen.table !== screenOf(step, number - 1).table;
     const figure = isNew ? figureOf(own, `The picture of step ${at + 1}`) : '';
-    const work = number === 0 ? workOf(step) + (endsPage ? STOP : '') : '';
+    const work = number === 0 ? workOf(step) + (endsPage ? STOPS[length] : '') : '';
     return `<section>${figure}${textOf(screen, hasTable)}${work}</section>`;
   });
   return `<li>${sections.join('')}</li>`;
@@ -107,7 +133,7 @@ function answerOf({ ask, quiz, do: task }: Step, at: number, pictures?: StepPict
   return `<section>${figure}${each('p', [`${at + 1}: ${answer}`, ...rebuttals])}</section>`;
 }
 
-/** The page as HTML; `address` is where the lesson can be played. */
+/** The page as HTML; `address` is where the lesson can be played, or '' if it has none. */
 export function handout(
   { title = '', note = '', guide = [] }: ScenarioJson,
   address: string,
@@ -116,13 +142,18 @@ export function handout(
   const terms = termsIn(guide).map(
     ({ term, definition }) => `<p><b>${escaped(term)}</b>: ${escaped(definition)}</p>`,
   );
+  const length =
+    guide.flatMap((step) => screensOf(step)).length > SHORT_SCREENS_MAX ? 'long' : 'short';
+  const way = address
+    ? `Run this lesson at ${escaped(address)}`
+    : 'To run this lesson, ask its author for its link or its file.';
   const steps = guide.map((step, at) =>
-    stepOf(withAsk(step), at, at === guide.length - 1, pictures[at]),
+    stepOf(withAsk(step), at, at === guide.length - 1, length, pictures[at]),
   );
   const answers = guide.map((step, at) => answerOf(step, at, pictures[at])).join('');
-  return `<!doctype html><html lang="en"><meta charset="utf-8"><title>${escaped(title)}</title>
+  return `<!doctype html><html lang="en" class="${length}"><meta charset="utf-8"><title>${escaped(title)}</title>
     <style>${STYLE}</style><h1>${escaped(title)}</h1><p>${escaped(note)} Dynamo is the store of the
-    SOSP 2007 paper; Amazon’s DynamoDB is another system. Run this lesson at ${escaped(address)}</p>
+    SOSP 2007 paper; Amazon’s DynamoDB is another system. ${way}</p>
     <ol>${steps.join('')}</ol>
     ${terms.length ? `<div class="terms"><h2>Terms</h2>${terms.join('')}</div>` : ''}
     ${answers && `<footer><h2>Answers</h2>${answers}</footer>`}</html>`;

@@ -2,6 +2,7 @@
 
 import { html, type TemplateResult } from 'lit';
 import type { ScenarioJson } from '../../state/content/scenarios';
+import type { Subject } from '../../state/content/subject';
 import type { Deps } from './panel';
 
 type Handout = { is: 'preparing' } | { is: 'blocked' | 'opened'; url: string };
@@ -11,13 +12,13 @@ const LABELS = { preparing: 'Preparing…', blocked: 'Open the handout', opened:
 const handouts = new WeakMap<ScenarioJson, Handout>();
 
 /** Returns the handout's address. Its pictures need a visible tab, so its own opens afterwards. */
-async function prepare(scenario: ScenarioJson, lesson: string | undefined): Promise<string> {
-  const [{ handout }, { picturesOf }] = await Promise.all([
+async function prepare(scenario: ScenarioJson, subject: Subject): Promise<string> {
+  const [{ addressOf, handout }, { picturesOf }] = await Promise.all([
     import('./handout'),
     import('./handout-pictures'),
   ]);
-  const pictures = await picturesOf(scenario, lesson);
-  const address = `${location.origin}${location.pathname}${lesson ? `?lesson=${lesson}` : ''}`;
+  const pictures = await picturesOf(scenario, subject.kind === 'lesson' ? subject.id : undefined);
+  const address = addressOf(subject, `${location.origin}${location.pathname}`);
   const page = handout(scenario, address, pictures);
   return URL.createObjectURL(new Blob([page], { type: 'text/html' }));
 }
@@ -29,8 +30,7 @@ async function print({ ui, guide }: Deps): Promise<void> {
   try {
     handouts.set(scenario, { is: 'preparing' });
     ui.changed();
-    const lesson = subject.kind === 'lesson' ? subject.id : undefined;
-    const url = known?.url ?? (await prepare(scenario, lesson));
+    const url = known?.url ?? (await prepare(scenario, subject));
     // A browser blocks a tab that opens long after the click. The next click opens it at once.
     const tab = window.open(url);
     tab?.addEventListener('load', () => tab.print());
