@@ -86,6 +86,7 @@ function drawn(element: Element, on: Drawing): SVGElement[] {
   const within = inside(element, style, on);
   const isCut = style.overflow !== 'visible' && within.length > 0;
   const all = [...box(element, style, on), ...(isCut ? [cut(element, within, on)] : within)];
+  if (element instanceof HTMLElement) all.push(...arrowheads(element, style, on));
   if (style.opacity === '1') return all;
   const group = make('g', { opacity: style.opacity });
   group.append(...all);
@@ -146,6 +147,48 @@ function box(element: Element, style: CSSStyleDeclaration, on: Drawing): SVGElem
   const d = edges.map(({ side }) => `M${x + half} ${y + half}${ends[side]}`).join('');
   made.push(make('path', { d, ...edge }));
   return made;
+}
+
+/** Returns the arrowheads that an element has as `::before` or `::after`. */
+function arrowheads(element: HTMLElement, style: CSSStyleDeclaration, on: Drawing): SVGElement[] {
+  return ['::before', '::after'].flatMap((pseudo) => {
+    const triangle = triangleOf(getComputedStyle(element, pseudo));
+    const origin = triangle && (style.position === 'static' ? element.offsetParent : element);
+    if (!origin) return [];
+    const { left, top } = origin.getBoundingClientRect();
+    const x = left + origin.clientLeft - on.left;
+    const y = top + origin.clientTop - on.top;
+    return make('polygon', { ...triangle, transform: `translate(${x} ${y})` });
+  });
+}
+
+/** CSS draws a triangle as an empty box with one visible border. Its points are relative to its containing block. */
+export function triangleOf(
+  style: Pick<CSSStyleDeclaration, 'getPropertyValue'>,
+): { points: string; fill: string } | undefined {
+  const value = (name: string): string => style.getPropertyValue(name);
+  const px = (name: string): number => Number.parseFloat(value(name)) || 0;
+  const isDrawn = value('content') === '""' && value('display') !== 'none';
+  if (!isDrawn || value('position') !== 'absolute') return undefined;
+  const border = (side: string): number => px(`border-${side}-width`);
+  const [side, ...others] = SIDES.filter(
+    (one) => border(one) > 0 && !isClear(value(`border-${one}-color`)),
+  );
+  const width = border('left') + border('right');
+  const height = border('top') + border('bottom');
+  if (!side || others.length > 0 || px('width') > width || px('height') > height) return undefined;
+  const x = px('left');
+  const y = px('top');
+  const corners = [
+    `${x},${y}`,
+    `${x + width},${y}`,
+    `${x + width},${y + height}`,
+    `${x},${y + height}`,
+  ];
+  const at = SIDES.indexOf(side);
+  const tip = `${x + border('left')},${y + border('top')}`;
+  const points = `${corners[at]} ${corners[(at + 1) % corners.length]} ${tip}`;
+  return { points, fill: value(`border-${side}-color`) };
 }
 
 /** A text as it was broken into lines. */
