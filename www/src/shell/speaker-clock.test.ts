@@ -4,7 +4,10 @@ import { render } from 'lit';
 import { afterEach, expect, test, vi } from 'vitest';
 import { textOf } from '../features/figures/test-support';
 import { openLesson } from '../features/lessons/lesson.test-support';
+import { Speaker } from '../features/lessons/speaker';
 import { fill } from '../features/lessons/speaker-page';
+import { toLesson } from '../state/place';
+import { openTab } from './navigation/tab.test-support';
 
 vi.mock('lit', async (original) => ({ ...(await original()), render: vi.fn() }));
 
@@ -40,3 +43,30 @@ test('the talk’s minutes go on after a reload of the window, or of the wall', 
   // A reloaded wall has not seen the window before, but finds its document.
   expect(shownIn({ ...tab })).toContain(' 12 min since the start');
 });
+
+test('O in the window visits the whiteboard, and the window and its minutes stay', async () => {
+  const { app, go, router } = await openTab();
+  const document = Object.assign(new EventTarget(), blankDocument(), {
+    addEventListener: EventTarget.prototype.addEventListener,
+  });
+  const tab = { document, close: vi.fn() };
+  vi.stubGlobal('window', Object.assign(new EventTarget(), { open: () => tab }));
+  const speaker = new Speaker(app);
+  await go({ ...toLesson(2), isPresented: true });
+  speaker.open();
+  await vi.dynamicImportSettled();
+  vi.useFakeTimers({ toFake: ['Date'], now: Date.now() + 12 * 60_000 });
+  for (const [kind, heading] of [
+    ['whiteboard', 'Whiteboard'],
+    ['lesson', 'Lesson 2'],
+  ]) {
+    document.dispatchEvent(Object.assign(new Event('keydown'), { key: 'o' }));
+    await vi.waitUntil(() => app.ui.place.subject.kind === kind && !router.isBusy, 20_000);
+    expect(textOf(vi.mocked(render).mock.lastCall?.[0])).toMatch(
+      new RegExp(`^${heading}.*12 min since the start`),
+    );
+  }
+  expect(tab.close).not.toHaveBeenCalled();
+  await go({ subject: { kind: 'first-minute' } });
+  expect(tab.close).toHaveBeenCalled();
+}, 60_000);

@@ -8,21 +8,22 @@ import { plain, type Step, verdictOf } from '../../state/content/format';
 import { CLOSING, LECTURE_PARTS, numberOf, partAfter } from '../../state/content/lecture';
 import { lectureAfter, lessonOf } from '../../state/content/lessons';
 import { screenOf } from '../../state/content/screens';
-import { actionFor } from '../../state/keys';
+import { actionFor, type KeyHandler } from '../../state/keys';
 import { adjacentStop, currentPart } from '../../state/lecture';
 import { lectureBookmark, nameOf } from '../../state/lecture-bookmark';
 import { isInShortLecture, slideOfLecture } from '../../state/lecture-place';
 import { plainText } from '../../state/node-marks';
 import { presenterKeys } from '../../state/presenter-keys';
 import { typedNumber } from '../../state/typed-number';
-import { clickBack, clickOn } from '../../state/ways';
+import { clickBack, clickOn, openWhiteboard } from '../../state/ways';
+import { originOf } from '../../state/whiteboard-origin';
 import { guardComposition } from '../../ui/composition';
 import { guardDoublePress } from '../../ui/double-press';
 import { lessonKeys } from './keys';
 import type { WithSpeaker } from './speaker';
 import styles from './speaker.css?inline';
 
-type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'guide' | 'going'> & WithSpeaker;
+type Deps = App & WithSpeaker;
 
 const MINUTE_MS = 60_000;
 /** The clock of a talk needs no seconds. */
@@ -73,11 +74,39 @@ function pressed(event: KeyboardEvent, app: Deps): void {
   const { key, code, shiftKey: shift } = event;
   const [typing, onButton] = ['input', 'button'].map((name) => at.matches?.(name) ?? false);
   const press = { key, code, shift, typing: !!typing, onButton: !!onButton, onStage: false };
-  const handlers = [app.ui.room, lessonKeys(app)];
+  const handlers = [app.ui.room, lessonKeys(app), whiteboardKeys(app)];
   const deed = actionFor(press, [presenterKeys(app.speaker, handlers), ...handlers]);
   if (!deed) return;
   event.preventDefault();
   deed();
+}
+
+/** O opens the whiteboard's copy of the run. There, O and Page Up return to the lesson. */
+function whiteboardKeys(app: Deps): KeyHandler {
+  const origin = originOf(app);
+  const back = origin && app.ui.link(origin.to);
+  const toggle = app.guide.isLesson ? () => openWhiteboard(app) : back;
+  return {
+    clicker: () => ({ back }),
+    shortcut: ({ key, typing }) => (!typing && key.toLowerCase() === 'o' && toggle) || null,
+  };
+}
+
+function times(passed: number): TemplateResult {
+  const clock = new Date().toLocaleTimeString([], { hour: '2-digit', minute: '2-digit' });
+  return html`<span>${Math.floor(passed / MINUTE_MS)} min since the start</span>
+    <b role="timer" aria-label="Time of day">${clock}</b>`;
+}
+
+/** No step is open on the whiteboard, or while a place opens. */
+function withoutStep(app: Deps, passed: number): TemplateResult {
+  const origin = originOf(app);
+  if (!origin) return html`<header><b>One moment…</b>${times(passed)}</header>`;
+  return html`<header><b>Whiteboard</b>${times(passed)}</header>
+    <main><section aria-labelledby="now"><h1 id="now">On the screen</h1>
+      <p class="now">The whiteboard.</p></section>
+    <footer data-once><button class="next" @click=${app.ui.link(origin.to)}>${origin.label}</button></footer>
+    <p class="keys">O or Page Up: back to the lesson.</p></main>`;
 }
 
 const alone = (): TemplateResult =>
@@ -87,14 +116,10 @@ const alone = (): TemplateResult =>
 function speakerPage(app: Deps, passed: number): TemplateResult {
   const { guide } = app;
   const { step, steps, at } = guide;
-  if (!step) return alone();
+  if (!step) return withoutStep(app, passed);
   const number = lessonOf(guide.lesson)?.number;
-  const clock = new Date().toLocaleTimeString([], { hour: '2-digit', minute: '2-digit' });
-  const minutes = Math.floor(passed / MINUTE_MS);
   return html`<header><b>${number ? `Lesson ${number}, ` : ''}step ${at + 1} of ${steps.length}</b>
-      <span>${plan(app)}</span>
-      <span>${minutes} min since the start</span>
-      <b role="timer" aria-label="Time of day">${clock}</b></header>
+      <span>${plan(app)}</span> ${times(passed)}</header>
     <main>
     <section aria-labelledby="now"><h1 id="now">On the screen</h1>
       ${onScreen(app, step)}</section>
@@ -216,5 +241,5 @@ function controls(app: Deps): TemplateResult {
       >Blank screen</button>
     <button class="next" @click=${on}>${aside ?? labels[guide.isIntro ? '' : guide.phase] ?? 'Next'}</button></footer>
     <p class="keys">A clicker works here too. Space or Page Down: next. Page Up: back. 1 to 4: the
-      class’s answer. B or full stop: blank the screen. Esc: end.</p>`;
+      class’s answer. B or full stop: blank the screen. O: the whiteboard. Esc: end.</p>`;
 }

@@ -6,8 +6,7 @@
 import type { App } from '../../state/app';
 import { notLoaded } from '../../state/text';
 import { isPresenting } from '../../state/ways';
-
-type Deps = Pick<App, 'run' | 'ui' | 'playback' | 'guide' | 'going'>;
+import { originOf } from '../../state/whiteboard-origin';
 
 /** The browser finds the same window by it, also after the wall was loaded again. */
 const NAME = 'dynamo-speaker';
@@ -35,7 +34,7 @@ export class Speaker {
   told = '';
   /** For a while the class is to look at the speaker. */
   isDark = false;
-  #app: Deps;
+  #app: App;
   #tab: Window | null = null;
   /** The window's document when it was filled. A reload replaces it. */
   #filled: Document | undefined;
@@ -45,11 +44,15 @@ export class Speaker {
   /** Ends what fills the window. */
   #leave: () => void = () => {};
 
-  constructor(app: Deps) {
+  constructor(app: App) {
     this.#app = app;
     app.ui.on('change', () => {
-      if (this.#isUp && !app.guide.isPresented) this.close();
-      this.#isUp = app.guide.isPresented;
+      // The talk goes on while a place opens, and on the whiteboard's copy of its run.
+      if (app.ui.revisitedStep !== 'opening') {
+        const isUp = app.guide.isPresented || originOf(app)?.to.isPresented === true;
+        if (this.#isUp && !isUp) this.close();
+        this.#isUp = isUp;
+      }
       this.isDark &&= isPresenting(app);
     });
   }
