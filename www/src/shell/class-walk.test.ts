@@ -12,6 +12,8 @@ import { lessonOf } from '../state/content/lessons';
 import { resumeLecture } from '../state/lecture';
 import { slideOfLecture } from '../state/lecture-place';
 import { clickBack, clickOn } from '../state/ways';
+import { originOf } from '../state/whiteboard-origin';
+import { copyRun } from '../state/whiteboard-runs';
 import { openTab } from './navigation/tab.test-support';
 
 // Its timer would move the run at moments that the seed does not decide.
@@ -250,4 +252,36 @@ test('an open vote waits while the presenter goes back to the previous part', as
   expect([sightOf(app), phone.isOpen, phone.vote.choice]).toEqual([sight, true, 1]);
   app.ui.room.end();
   room.end();
+});
+
+test('Vote again on the whiteboard’s copy holds the question’s next round', async () => {
+  const room = new Room({ ...TICKET, ended() {} });
+  const present = stubBrowser(room);
+  const { app, go } = await openTab();
+  await resumeLecture(app, QUESTIONS[0]);
+  await present(app);
+  app.ui.room.shortcut({ key: 'q' })();
+  const phone = joinPhone(room, 'a');
+  const vote = async (choice: number): Promise<void> => {
+    await delivered();
+    expect(phone.isOpen).toBe(true);
+    phone.choose(choice);
+    await delivered();
+    app.ui.room.closeVote();
+    await delivered();
+  };
+  while (!app.ui.room.closeVote) await clickOn(app);
+  await vote(1);
+  await copyRun(app);
+  app.ui.room.shortcut({ key: 'v' })();
+  await vote(2);
+  await go(originOf(app).to);
+  app.ui.room.end();
+  room.end();
+
+  const { polls } = JSON.parse(sessionStorage.getItem('dynamo-playground.class.presenter')).votes;
+  const roundsIn = (all): string[] => [...new Set(rowsOf(votesCsv(all)).map((row) => row[4]))];
+  expect([polls.length, roundsIn(polls)]).toEqual([1, ['1', '2']]);
+  // A question that is asked once more continues its numbers.
+  expect(roundsIn([...polls, ...polls])).toEqual(['1', '2', '3', '4']);
 });

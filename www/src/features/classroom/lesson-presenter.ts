@@ -138,9 +138,10 @@ class LessonPresenter implements Classroom {
 
   // ── votes ───────────────────────────────────────────────────────────────────────────────────
 
-  /** The question of the current step, whether or not it has been answered. */
+  /** The question of the current step, whether or not it has been answered, or the one that waits behind the whiteboard. */
   get #question(): Question | null {
     const { guide, ui } = this.#app;
+    if (this.#isOnWhiteboard) return this.#polls.held ?? null;
     return questionAt(guide, guide.at) ?? ui.demonstration?.asked?.ballot ?? null;
   }
 
@@ -346,9 +347,10 @@ class LessonPresenter implements Classroom {
     const stage = this.#stage;
     const next = () => (stage === 'open' ? this.#closeVote() : app.ui.guard(clickOn(app)));
     const demonstrate = this.#startDemonstration;
+    const hasNext = app.guide.isPresented || (this.#isOnWhiteboard && stage === 'open');
     const before = [
       demonstrate ? button('Run the demonstration', demonstrate) : nothing,
-      app.guide.isPresented ? button(stage === 'open' ? 'Close vote' : 'Next', next) : nothing,
+      hasNext ? button(stage === 'open' ? 'Close vote' : 'Next', next) : nothing,
       this.#canVoteAgain ? button('Vote again', this.#voteAgain) : nothing,
     ];
     const toolbar = this.#presenter.toolbar(before, [

@@ -6,12 +6,18 @@ import type { Poll } from './polls';
 
 const COLUMNS = ['time', 'lesson', 'step', 'question', 'round', 'answer', 'correct', 'votes'];
 
-function rowsOf({ lesson, step, question, choices, correct, rounds }: Poll): Cell[][] {
+/** `lastRounds` has each question's latest number, because several polls can be about one question. */
+function rowsOf(poll: Poll, lastRounds: Map<string, number>): Cell[][] {
+  const { lesson, step, question, choices, correct, rounds } = poll;
+  const id = JSON.stringify([lesson, step, question]);
+  const earlier = lastRounds.get(id) ?? 0;
   const verdict = (i: number) => (correct === undefined ? '' : i === correct ? 'yes' : 'no');
   return rounds.flatMap(({ opened, counts }, round) => {
     if (!counts?.some(Boolean)) return [];
     const [unsure = 0, ...votes] = counts;
-    const head = [opened, lesson, step, question, round + 1];
+    const number = earlier + round + 1;
+    lastRounds.set(id, number);
+    const head = [opened, lesson, step, question, number];
     return [
       ...choices.map((answer, i) => [...head, answer, verdict(i), votes[i] ?? 0]),
       [...head, 'Not sure', '', unsure],
@@ -22,8 +28,10 @@ function rowsOf({ lesson, step, question, choices, correct, rounds }: Poll): Cel
 export const hasVotes = (polls: readonly Poll[]): boolean =>
   polls.some(({ rounds }) => rounds.some(({ counts }) => counts?.some(Boolean)));
 
-export const votesCsv = (polls: readonly Poll[]): string =>
-  csv([COLUMNS, ...polls.flatMap(rowsOf)]);
+export function votesCsv(polls: readonly Poll[]): string {
+  const lastRounds = new Map<string, number>();
+  return csv([COLUMNS, ...polls.flatMap((poll) => rowsOf(poll, lastRounds))]);
+}
 
 export const downloadVotes = (name: string, polls: readonly Poll[]): void =>
   save(`votes-${name}.csv`, new Blob([votesCsv(polls)], { type: 'text/csv' }));
