@@ -4,14 +4,13 @@
  */
 
 import type { App } from './app';
+import { OPEN_STEPS_KEY } from './content/storage-keys';
 import { storedProgress } from './guide/done';
-
-const KEY = 'dynamo-playground.open-steps';
 
 /** Returns the step by the lesson's title, counted from 1. */
 export function storedOpenSteps(): Record<string, unknown> {
   try {
-    return { ...JSON.parse(localStorage.getItem(KEY) ?? '{}') };
+    return { ...JSON.parse(localStorage.getItem(OPEN_STEPS_KEY) ?? '{}') };
   } catch {
     return {};
   }
@@ -24,7 +23,7 @@ export function storeOpenStep({ ui, guide }: Pick<App, 'ui' | 'guide'>): void {
   const stored = storedOpenSteps();
   if (stored[title] === at + 1 || storedProgress()[title] !== at) return;
   try {
-    localStorage.setItem(KEY, JSON.stringify({ ...stored, [title]: at + 1 }));
+    localStorage.setItem(OPEN_STEPS_KEY, JSON.stringify({ ...stored, [title]: at + 1 }));
   } catch {
     // The lesson works without storage.
   }

@@ -16,6 +16,7 @@ import {
   LATER_STEPS_KEY,
   LESSONS_KEY,
   NAME_KEY,
+  OPEN_STEPS_KEY,
   SCORES_KEY,
 } from '../../state/content/storage-keys';
 import { clearDraft as clearLabDraft, loadDraft as loadLabDraft } from '../../state/lab-draft';
@@ -103,6 +104,7 @@ const PROGRESS_KEYS = [
   NAME_KEY,
   LESSONS_KEY,
   LATER_STEPS_KEY,
+  OPEN_STEPS_KEY,
   ANSWERS_KEY,
   SCORES_KEY,
   DEFENDED_KEY,

@@ -5,6 +5,7 @@
 
 export const LESSONS_KEY = 'dynamo-lessons';
 export const LATER_STEPS_KEY = 'dynamo-playground.later-steps';
+export const OPEN_STEPS_KEY = 'dynamo-playground.open-steps';
 export const ANSWERS_KEY = 'dynamo-playground.answers';
 export const SCORES_KEY = 'dynamo-playground.puzzles';
 export const DEFENDED_KEY = 'dynamo-playground.puzzles.defended';
