@@ -287,3 +287,26 @@ test('the replay of a real recovery spreads its news again, from the node that r
     for (const { news, now } of frames)
       expect(news?.informed.filter(({ at_ms }) => at_ms > now) ?? []).toEqual([]);
   }));
+
+test('without a replay, the hints of real nodes fly home once their delivery is reported', () =>
+  real(async (shop) => {
+    const { run, ui } = shop.port;
+    await shop.act([kill('E')]);
+    await shop.pass(12_000);
+    await shop.stopShoppers();
+    await shop.pass(5000);
+    const { hints } = run.snap.health;
+    await shop.act([restart('E')]);
+    const flights = new Set();
+    for (let at = 0; at < 8000; at += STEP_MS) {
+      await shop.pass(STEP_MS);
+      for (const flight of ui.recovery.scene()?.flights ?? []) flights.add(flight);
+    }
+    const perHolder = (groups) =>
+      groups.flatMap(([holder, count]) => Array(count).fill(holder)).sort();
+    expect(hints).not.toEqual([]);
+    expect(perHolder([...flights].map(({ from, count }) => [from, count]))).toEqual(
+      perHolder(hints.map(({ holder, count }) => [holder, count])),
+    );
+    expect(ui.recovery.scene()?.flights ?? []).toEqual([]);
+  }));

@@ -19,7 +19,8 @@ export class StageAnimation {
   /** Requests frames until nothing moves, and one more to clear the messages. */
   start(): void {
     const { isShop, recovery } = this.ring;
-    if (this.#frame !== undefined || (isShop && !recovery.showing)) return;
+    if (this.#frame !== undefined) return;
+    if (isShop && !recovery.showing && !recovery.scene()?.isLate) return;
     this.#frame = requestAnimationFrame(() => {
       this.#frame = undefined;
       if (this.#draw()) this.start();

@@ -17,10 +17,14 @@ export interface RecoveryFrame {
 /** After a longer time without a check, nobody knows when a recovery began or ended. */
 const GAP_MAX_MS = 10_000;
 const FRAMES_MAX = 400;
+/** How long an envelope flies on the screen, outside a replay. */
+const FLIGHT_MS = 1_300;
 
 export class RecoveryRecording {
   /** The frames of the latest recovery, if it has ended, was observed, and has moved any data. */
   finished: readonly RecoveryFrame[] | undefined;
+  /** The deliveries of the latest checks, each drawn from its check on. A long recovery has no replay. */
+  delivered: Flight[] = [];
   #frames: RecoveryFrame[] = [];
   #checkedAt = -Infinity;
 
@@ -43,6 +47,20 @@ export class RecoveryRecording {
   onCheck(situation: Situation, members: readonly Member[], work: MemberWork): void {
     const isObserved = situation.now < this.#checkedAt + GAP_MAX_MS;
     this.#checkedAt = situation.now;
+    const flight = {
+      work: 'handoff',
+      from_ms: situation.now,
+      to_ms: situation.now + FLIGHT_MS,
+    } as const;
+    this.delivered = [
+      ...this.delivered.filter(({ to_ms }) => to_ms > situation.now),
+      ...work.delivered.map(({ holder, target, count }) => ({
+        ...flight,
+        from: holder,
+        to: target,
+        count,
+      })),
+    ];
     const [before, frame] = [this.present?.situation, frameOf(situation, members, work)];
     const { recovery_ms, ended_ms, is_passing = true } = situation.report.recovery ?? {};
     if (recovery_ms === null && !is_passing) this.#frames = [frame];

@@ -76,6 +76,13 @@ export class RecoveryReplay implements RecoveryPlayer {
   scene(): RecoveryScene | undefined {
     const { frames = [], at = 0, clock = () => 0 } = this.#playing ?? {};
     const frame = frames[at] ?? this.ring.health?.recording.present;
+    const now = () => performance.now();
+    const flights =
+      this.ring.health?.recording.delivered.filter(({ to_ms }) => to_ms > now()) ?? [];
+    if (!this.#playing && flights.length > 0) {
+      const gains = frame?.gains ?? [];
+      return { flights, gains, ranges: [], isBeforeHandoff: false, isLate: true, clock: now };
+    }
     return (
       frame && {
         flights: frames[at + 1]?.envelopes ?? [],

@@ -30,6 +30,8 @@ export interface RecoveryScene {
   ranges: [from: number, to: number][];
   /** Whether the first hint has yet to leave its holder. */
   isBeforeHandoff: boolean;
+  /** Set if the flights are drawn after their delivery, so that no holder still counts them. */
+  isLate?: boolean;
   /** Returns the time of this animation frame. The counts are those of the latest report. */
   clock(): number;
 }

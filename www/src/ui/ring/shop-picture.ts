@@ -113,7 +113,10 @@ function activityOf(
   // A rush alone is about the requests that are not served.
   // Among many nodes, one of which is down, a read with siblings would only displace a sloppy write.
   const skipsSiblings = run.frame.nodes > SMALL_RING && run.snap?.ring.cuts.length === 0;
-  const candidates = sample.filter(({ outcome }) =>
+  // A write that has tried node after node would bury the ring under its arrows.
+  const legsMax = 2 * (run.snap?.ring.n ?? 0);
+  const drawn = sample.filter((it) => it.replicas.length + it.fallbacks.length <= legsMax);
+  const candidates = drawn.filter(({ outcome }) =>
     hasFault(run, report) ? !(skipsSiblings && outcome === 'siblings') : outcome === 'failed',
   );
   // An affected request has arrows to its fallback nodes.
@@ -268,7 +271,7 @@ export function shopPicture(run: RunView, report: HealthReport, viewing: Viewing
   );
   return {
     ...{ ...activity, sides, recovery, isRecovering, isFull, hasMotion },
-    hints: hasMotion ? atHolders(hints, flights) : hints,
+    hints: hasMotion && !recovery?.isLate ? atHolders(hints, flights) : hints,
     circled,
     number: numberOf(run, report, viewing),
     sideNumbers: isCompared && numbers?.length ? numbers : undefined,
