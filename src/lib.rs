@@ -210,7 +210,7 @@ pub mod types {
         protocol::message::{
             Admin, Asks, Beat, Beats, Branch, BranchHash, Branches, BurialStep, Chunk, Compared,
             Control, Different, Durability, Hashes, Identity, Keys, Newcomer, Notice, Origin,
-            PartialChunk, Passes, Replica, Replication, Suspicion, Wanted,
+            PartialChunk, Passes, Replica, Replication, Suspicion, Switches, Wanted,
         },
         settings::json::Json,
         sim::counters::Counters,

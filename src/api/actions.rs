@@ -37,6 +37,7 @@ api! {
         Workload,
         Shop,
         Traffic,
+        Switch,
     }
 
     /// The effect of a command other than a request. A command without an effect has none.

@@ -24,7 +24,7 @@ api! {
     }
 
     /// The replicas of keys that the latest joins and removals give to other nodes.
-    #[derive(Copy, Default)]
+    #[derive(Default)]
     pub struct Rebalancing {
         pub moved: u32,
         pub waiting: u32,
@@ -32,5 +32,15 @@ api! {
         pub moved_earlier: u32,
         /// The replicas of all keys, including those that stay.
         pub replicas: u32,
+        pub routes: Vec<ReplicaMoves>,
+    }
+
+    /// The replicas that one node takes over from another.
+    pub struct ReplicaMoves {
+        /// Null if the keys had fewer than N replicas.
+        pub from: Option<String>,
+        pub to: String,
+        /// How many of them have arrived.
+        pub moved: u32,
     }
 }

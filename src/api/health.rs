@@ -227,7 +227,7 @@ api! {
         /// Present if the machines have a service time.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub load: Option<RingLoad>,
-        /// Present after a join or a removal in a simulated ring.
+        /// Present after a join or a removal, on a real ring only if its keys are listed.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub rebalancing: Option<Rebalancing>,
     }

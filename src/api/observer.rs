@@ -310,7 +310,7 @@ api! {
         Response { outcome: Outcome, latency_ms: f64, error: Option<String>, versions: Vec<Version> },
         Send { message: TracedMessage },
         Receive { message: TracedMessage },
-        Change { key: Value, hint_for: Option<u32>, reason: ChangeReason },
+        Change { key: Value, hint_for: Option<u32>, reason: ChangeReason, peer: Option<u32> },
         News { kind: NewsKind, about: u32, by: LearnedBy },
     }
 

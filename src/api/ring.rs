@@ -33,6 +33,13 @@ api! {
         /// Links that are holding messages back. Simulated rings only.
         #[serde(skip_serializing_if = "Option::is_none")]
         pub clogs: Option<Vec<Cut>>,
+        /// The mechanisms that a `switch` has turned off, by its fields. Absent if there are none.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        #[cfg_attr(
+            target_arch = "wasm32",
+            tsify(type = r#"("hinted_handoff" | "read_repair" | "anti_entropy")[]"#)
+        )]
+        pub switched_off: Option<Vec<&'static str>>,
         pub until_ms: f64,
         /// The time of the script's last entry.
         pub scenario_end_ms: f64,

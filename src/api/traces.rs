@@ -102,6 +102,29 @@ api! {
         pub source: Option<u32>,
     }
 
+    /// A node's replica of a key, or its hint for another node, has changed other than by a write.
+    pub struct CopyChange {
+        pub key: String,
+        pub at_ms: f64,
+        pub node: u32,
+        pub hint_for: Option<u32>,
+        pub reason: ChangeReason,
+        /// The node that has sent the record, or whose acknowledgement lets it be dropped.
+        pub peer: Option<u32>,
+        pub is_removed: bool,
+        /// Whether the node is refilling a lost disk.
+        pub is_refill: bool,
+        /// Present for anti-entropy.
+        pub range: Option<RangeRepair>,
+    }
+
+    /// How many records of a range an exchange has sent to a node, which now has `keys` in it.
+    #[derive(Copy)]
+    pub struct RangeRepair {
+        pub sent: u32,
+        pub keys: u32,
+    }
+
     #[derive(Default)]
     pub struct TracedRequest {
         /// The number that its messages carry in a frame.

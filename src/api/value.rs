@@ -23,6 +23,9 @@ api! {
         pub clock: Entries<u64>,
         #[serde(skip_serializing_if = "Option::is_none")]
         pub metadata: Option<Entries<String>>,
+        /// Only under last write wins: when it was written, by its coordinator's clock.
+        #[serde(skip_serializing_if = "Option::is_none")]
+        pub timestamp_ms: Option<f64>,
         /// Identifies the version on every node, as 16 hex digits. No merge changes it.
         pub id: String,
     }

@@ -5,7 +5,7 @@ use crate::api::{self, Entries, id_text};
 use crate::base::blob::Position;
 use crate::data::partitioning::Ends;
 use crate::data::ring::Ring;
-use crate::data::version::{Clock, Content, Version};
+use crate::data::version::{Clock, Content, Version, Versioning};
 
 pub fn versions(names: &dyn Names, versions: &[Version]) -> Vec<api::Version> {
     versions.iter().map(|one| version(names, one)).collect()
@@ -18,8 +18,15 @@ pub fn version(names: &dyn Names, version: &Version) -> api::Version {
         deleted: is_tombstone.then_some(true),
         clock: clock(names, &version.clock),
         metadata: (!metadata.is_empty()).then(|| Entries(metadata.clone())),
+        timestamp_ms: timestamp_ms(names.config().versioning, version),
         id: id_text(version.id()),
     }
+}
+
+/// Returns a version's timestamp, if the versioning decides by it.
+pub(crate) fn timestamp_ms(versioning: Versioning, version: &Version) -> Option<f64> {
+    let is_decisive = versioning == Versioning::LastWriteWins;
+    is_decisive.then(|| version.clock.stamp_of(version.dot).0 as f64 / 1e6)
 }
 
 pub fn clock(names: &dyn Names, clock: &Clock) -> Entries<u64> {

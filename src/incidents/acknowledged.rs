@@ -8,7 +8,7 @@ use crate::base::blob::Key;
 use crate::base::time::Instant;
 use crate::data::version::Version;
 
-const KEYS_MAX: usize = 300;
+const KEYS_MAX: usize = 1_500;
 const WRITES_PER_KEY_MAX: usize = 8;
 
 #[derive(Clone, Debug)]

@@ -12,6 +12,7 @@ pub mod acknowledged;
 pub mod hints;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "world")), allow(dead_code))]
 pub mod losses;
+pub mod rebalancing;
 pub mod recovery;
 pub mod repairs;
 #[cfg_attr(not(all(target_arch = "wasm32", feature = "peer")), allow(dead_code))]

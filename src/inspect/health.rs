@@ -9,6 +9,8 @@ use crate::sim::world::World;
 /// Above either number, keys are counted by range.
 const KEYS_MAX: u32 = 400;
 const NODES_MAX: usize = 140;
+/// The same after a `fill`: the whiteboard's 1,200 keys, and its visitor's own.
+const FILLED_KEYS_MAX: u32 = 1_500;
 const RANGES: usize = 120;
 /// The most groups of hints, and the most suspicions, that are listed.
 const LISTED_MAX: usize = 500;
@@ -24,7 +26,8 @@ pub fn report(world: &World) -> HealthReport {
     let KeyCounts { replicated, hinted, under_replicated, offline, lost } = health.keys;
     let count = replicated + hinted + under_replicated + offline + lost;
     let (mut keys, mut ranges) = (Vec::new(), Vec::new());
-    if count > KEYS_MAX || count > 0 && world.node_count() > NODES_MAX {
+    let keys_max = if world.batches().fills.is_empty() { KEYS_MAX } else { FILLED_KEYS_MAX };
+    if count > keys_max || count > 0 && world.node_count() > NODES_MAX {
         ranges.resize(RANGES, KeyCounts::default());
     }
     for (key, state) in assessment.keys().filter(|(key, _)| is_counted(key)) {

@@ -98,6 +98,7 @@ impl<'h> PeerView<'h> {
             changes: None,
             cuts: Vec::new(),
             clogs: None,
+            switched_off: None,
             until_ms: 0.0,
             scenario_end_ms: 0.0,
         };

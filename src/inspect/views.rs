@@ -12,7 +12,7 @@ use crate::describe::versions::{ends, versions};
 use crate::protocol::admission::{Admission, SLICES};
 use crate::protocol::config::QuorumRule;
 use crate::protocol::coordinator::quorum::first_healthy;
-use crate::protocol::message::Suspicion;
+use crate::protocol::message::{Suspicion, Switches};
 use crate::sim::disk::Health;
 use crate::sim::faults::Fault;
 use crate::sim::log::{LogEvent, What};
@@ -63,9 +63,21 @@ pub fn ring(world: &World, until_ms: f64, scenario_end_ms: f64) -> api::Ring {
         changes: Some(changes(world)),
         cuts: world.cuts().iter().map(Into::into).collect(),
         clogs: Some(world.clogs().map(Into::into).collect()),
+        switched_off: switched_off(world),
         until_ms,
         scenario_end_ms,
     }
+}
+
+fn switched_off(world: &World) -> Option<Vec<&'static str>> {
+    let Switches { hinted_handoff, read_repair, anti_entropy } = world.switches();
+    let all = [
+        ("hinted_handoff", hinted_handoff),
+        ("read_repair", read_repair),
+        ("anti_entropy", anti_entropy),
+    ];
+    let off: Vec<_> = all.into_iter().filter(|(_, is_on)| !is_on).map(|(name, _)| name).collect();
+    (!off.is_empty()).then_some(off)
 }
 
 pub fn fault(setup: &Setup, fault: &Fault) -> api::Fault {

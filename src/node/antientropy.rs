@@ -31,18 +31,32 @@ pub(super) struct AntiEntropyState {
     pub trees: Trees,
     /// The exchange that this node has initiated. There is at most one at a time.
     pub exchange: AntiEntropy,
+    /// The peers to compare with next, without waiting for the timer.
+    pub due: Vec<NodeId>,
+    /// Present from a lost disk until this node has begun an exchange with each peer.
+    pub compared_since_loss: Option<Vec<NodeId>>,
 }
 
 impl Node {
     /// Periodically initiates an exchange with the next node that shares a partition with this one,
     /// and is not suspected. It covers all the partitions that they share.
     pub(super) fn anti_entropy_round(&mut self) {
-        if !self.anti_entropy.exchange.is_idle() {
+        if !self.anti_entropy.exchange.is_idle() || !self.anti_entropy.due.is_empty() {
             return;
         }
         let here = Here { own: self.id, ring: self.membership.view().ring(), store: &self.store };
-        let peers = here.others().filter(|&peer| !self.is_suspected(peer));
+        let compared = &mut self.anti_entropy.compared_since_loss;
+        compared.take_if(|done| !done.is_empty() && here.others().all(|it| done.contains(&it)));
+        let compared = self.anti_entropy.compared_since_loss.as_ref();
+        let is_wanted =
+            |peer| self.switches.anti_entropy || compared.is_some_and(|done| !done.contains(&peer));
+        let peers = here.others().filter(|&peer| is_wanted(peer) && !self.is_suspected(peer));
         let Some(peer) = self.anti_entropy.exchange.next_of(peers) else { return };
+        if let Some(done) = &mut self.anti_entropy.compared_since_loss
+            && !done.contains(&peer)
+        {
+            done.push(peer);
+        }
         self.anti_entropy.exchange.begin(peer, here.shared(peer));
     }
 
@@ -55,7 +69,7 @@ impl Node {
         out: &mut Outbox,
     ) -> Option<Message> {
         let here = Here { own: self.id, ring: self.membership.view().ring(), store: &self.store };
-        let AntiEntropyState { trees, exchange } = &mut self.anti_entropy;
+        let AntiEntropyState { trees, exchange, .. } = &mut self.anti_entropy;
         let Some((sequence, step)) = exchange.next_step(here, trees, max_size, deadline) else {
             self.on_exchange_complete(peer);
             return None;
@@ -159,6 +173,38 @@ impl Node {
             }
         }
         has_room
+    }
+
+    /// Makes an exchange with each node that shares a partition with this one due.
+    pub(super) fn compare_with_all_peers(&mut self) {
+        let here = Here { own: self.id, ring: self.membership.view().ring(), store: &self.store };
+        for peer in here.others() {
+            if !self.anti_entropy.due.contains(&peer) {
+                self.anti_entropy.due.push(peer);
+            }
+        }
+    }
+
+    /// Begins an exchange with the next peer that is due and not suspected, unless one is under way.
+    #[cold]
+    pub(super) fn begin_due_exchange(&mut self) {
+        while self.anti_entropy.exchange.is_idle()
+            && let Some(peer) = self.anti_entropy.due.pop()
+        {
+            let ring = self.membership.view().ring();
+            let here = Here { own: self.id, ring, store: &self.store };
+            if here.shared(peer).next().is_some() && !self.is_suspected(peer) {
+                self.anti_entropy.exchange.begin(peer, here.shared(peer));
+            }
+        }
+    }
+
+    /// Abandons this node's exchanges, unless they refill its disk.
+    pub(super) fn stop_comparing(&mut self) {
+        self.anti_entropy.due.clear();
+        if !self.view().is_restoring_disk() {
+            self.anti_entropy.exchange.end();
+        }
     }
 
     /// Brings every tree up to date, for the simulator's check of invariants.

@@ -3,8 +3,9 @@
 use std::rc::Rc;
 
 use crate::base::rng::Rng;
+use crate::base::time::Instant;
 use crate::node::Node;
-use crate::protocol::message::{Control, Origin};
+use crate::protocol::message::{Control, Origin, Switches};
 
 impl Node {
     #[inline(never)]
@@ -21,6 +22,27 @@ impl Node {
             Control::Reseed(seed) => self.rng = Rng::from_u64(seed),
             Control::PruneDeadlines => self.requests.drop_idle_deadlines(),
             Control::RefreshTrees => self.refresh_trees(),
+            Control::Switches(switches) => self.switch(switches),
+            Control::DiskLost => self.anti_entropy.compared_since_loss = Some(Vec::new()),
         }
+    }
+
+    fn switch(&mut self, switches: Switches) {
+        let before = std::mem::replace(&mut self.switches, switches);
+        // A timer is absent before the node's start, and if the configuration disables its task.
+        let at_once = |timer: Option<Instant>| timer.map(|_| Instant::ZERO);
+        if switches.hinted_handoff != before.hinted_handoff {
+            // Transfers wait for the hints that can be delivered.
+            self.is_replanning = true;
+            self.timers.handoff = at_once(self.timers.handoff);
+        }
+        if switches.anti_entropy && !before.anti_entropy && self.timers.entropy.is_some() {
+            self.compare_with_all_peers();
+            self.timers.entropy = at_once(self.timers.entropy);
+        }
+        if !switches.anti_entropy {
+            self.stop_comparing();
+        }
+        self.next_round = self.earliest_round();
     }
 }

@@ -107,8 +107,7 @@ impl Node {
         let hints = self.hints.targets().filter(|&(target, _)| has_room(target));
         let keys = hints.flat_map(|(_, records)| records.keys());
         let mut keys = keys.filter(|key| !self.flow.refused_hints.contains_key(key));
-        self.config.hinted_handoff
-            && keys.any(|key| self.ring().partition_of(key.position()) == partition)
+        self.hands_off() && keys.any(|key| self.ring().partition_of(key.position()) == partition)
     }
 
     pub(super) fn send_transfers(&mut self, now: Instant, out: &mut Outbox) {

@@ -201,7 +201,7 @@ impl Node {
             }
             return;
         }
-        let is_on = self.config.read_repair != ReadRepair::Off;
+        let is_on = self.config.read_repair != ReadRepair::Off && self.switches.read_repair;
         for &stale in &stale {
             if is_on && self.ring().is_home(read.partition, stale.node) {
                 self.send_repair(read, stale, merged, out);

@@ -125,6 +125,11 @@ impl Node {
         self.is_replanning |= self.handoff.has_stray_hints; // There is room for one of those now.
     }
 
+    /// Returns whether hinted handoff is enabled, and not switched off.
+    pub(super) fn hands_off(&self) -> bool {
+        self.config.hinted_handoff && self.switches.hinted_handoff
+    }
+
     /// Returns whether a hint is *stray*: the membership has changed (§4.9), and its target is no
     /// longer a replica of the key. Setting `is_replanning` then has it redirected.
     fn is_stray(&self, target: NodeId, key: &Key) -> bool {

@@ -78,6 +78,11 @@ impl<'n> NodeView<'n> {
         self.node.recovery.refilled_from.is_some()
     }
 
+    /// Whether it fetches the data of a lost disk, with safe recovery or by anti-entropy alone.
+    pub(crate) fn is_restoring_disk(&self) -> bool {
+        self.is_refilling() || self.node.anti_entropy.compared_since_loss.is_some()
+    }
+
     /// Whether it has left and nothing is left for it to do: whatever it held is with others.
     pub fn is_gone(&self) -> bool {
         self.node.membership.own_row().is_none()

@@ -44,6 +44,7 @@ pub fn step_of(
             key: key.bytes().into(),
             hint_for: held.hint_for.map(|owner| owner.0),
             reason: cause.mechanism.into(),
+            peer: cause.peer.map(|peer| peer.0),
         },
         &Event::News { kind, about, by } => StepDetail::News { kind, about: about.0, by },
         _ => return None,

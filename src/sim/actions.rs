@@ -168,7 +168,7 @@ impl History {
         }
         let has_effect = match action.kind {
             Restart | Resume | RepairDisk | Reconnect => !ended.is_empty(),
-            Message | Join | Leave | Heal | Workload | Shop => true,
+            Message | Join | Leave | Heal | Workload | Shop | Switch => true,
             Traffic => self.actions.iter().any(|it| it.kind == Shop),
             // `begin` has recorded these.
             Kill | Erase | Restore | Pause | Slow | Skew | FullDisk | FailingDisk | SlowDisk => {

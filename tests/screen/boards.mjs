@@ -1,11 +1,13 @@
 // The whiteboard on either engine, with what its nodes really store.
 
+import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { Sim } from '../../www/pkg/dynamo_playground.js';
 import { seenIn, Witness } from '../../www/src/account/oracle-witness.test-support';
 import { Board } from '../../www/src/features/whiteboard/board';
 import { openBoard } from '../../www/src/features/whiteboard/test-support';
 import { LiveRing } from '../../www/src/live/ring';
 import { NEW_WHITEBOARD, restoreWhiteboard } from '../../www/src/state/whiteboard-runs';
+import { RING } from '../stack/machines.mjs';
 import { Thread } from '../stack/scheduler.mjs';
 import { cutPower, reload } from './shop.mjs';
 import { truthOf } from './simulation.mjs';
@@ -34,6 +36,14 @@ export const withBoard = (options, act) =>
     (one) => connectBoard(one).then(() => act(one, one.board)),
   );
 
+/** Returns how many keys a real node's journal has. */
+function keysIn({ name, disk }) {
+  const peer = new Peer(JSON.stringify({ ...RING, name }), disk.bytes);
+  const { keys, deleted_keys } = peer.report([], 0, '');
+  peer.free();
+  return keys + deleted_keys;
+}
+
 /** A second simulator runs the whiteboard's scenario from its start. */
 function replayedTruth({ kept, frame }, key) {
   const sim = new Sim(kept);
@@ -44,6 +54,24 @@ function replayedTruth({ kept, frame }, key) {
   const truth = { ...truthOf(snap, sim.settings().versioning), restarted };
   sim.free();
   return { ...truth, witness: (request, ring) => new Witness({ ...seen, ring }, request?.id) };
+}
+
+/** Returns the changes of a key's copies that no write has made, from a replay by a second simulator. */
+function replayedChanges({ kept, frame }, key) {
+  const sim = new Sim(kept);
+  sim.seek(frame.now);
+  const names = sim.ring().nodes.map(({ name }) => name);
+  const replay = sim.traceKey(key, 0);
+  while (!replay.advance(frame.now, 1e6));
+  const { changes } = replay.result();
+  replay.free();
+  sim.free();
+  return changes
+    .filter(({ reason }) => reason !== 'write')
+    .map(({ at_ms, node, hint_for, reason, peer, versions }) => ({
+      ...{ at_ms, reason, isRemoved: versions.length === 0 },
+      ...{ node: names[node], hintFor: names[hint_for], peer: names[peer] },
+    }));
 }
 
 /**
@@ -64,6 +92,16 @@ export const BOARDS = {
       pass: (ms) => tab.wait(ms),
       settle: async (isTrue) => isTrue(),
       truth: (key) => replayedTruth(tab.app.run, key),
+      changes: (key) => replayedChanges(tab.app.run, key),
+      stores() {
+        const sim = new Sim(tab.app.run.kept);
+        sim.seek(tab.app.run.frame.now);
+        const nodes = Object.entries(sim.state().nodes);
+        sim.free();
+        return Object.fromEntries(
+          nodes.map(([name, { keys }]) => [name, Object.keys(keys).length]),
+        );
+      },
       async reload() {
         const { kept, frame } = tab.app.run;
         tab.app.session.stop();
@@ -113,6 +151,7 @@ export const BOARDS = {
             one.side = side;
           },
           truth: (key, hidden) => one.truth(key, hidden),
+          stores: () => Object.fromEntries(world.machines.map((it) => [it.name, keysIn(it)])),
           closeTab: hosts === 'worker' ? closeTab : undefined,
           async reload() {
             one = Object.assign(await reload(one), { log: one.log });

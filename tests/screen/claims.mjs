@@ -205,11 +205,18 @@ const CLAIMS = {
     isDown(truth)(node) &&
     (!hasLostDisk || versionsOn(truth.nodes[node]).length === 0) &&
     isSuspected === (truth.members.some(isUp(truth)) && isSuspectedByAll(truth, node)),
-  recovery(truth, { node, suspecters, waiting }) {
-    const back = node ? [node] : truth.members.filter(isUp(truth));
+  recovery(truth, { node, suspecters, waiting, unhinted }) {
+    // A removed node runs until it has handed over its keys.
+    const running = Object.keys(truth.nodes).filter(isUp(truth));
+    const back = node ? [node] : running;
+    const suspects = (name) => back.some((other) => truth.nodes[name].suspects?.includes(other));
+    const isUnhinted = (ofKey) =>
+      !isCurrent(ofKey, node) &&
+      !Object.keys(ofKey.nodes).some((holder) => hasHint(ofKey, { holder, owner: node }));
     return (
+      unhinted.every((key) => isUnhinted(truth.of(key))) &&
       back.every(isUp(truth)) &&
-      same(suspecters, new Set(back.flatMap((name) => suspectersOf(truth, name)))) &&
+      same(suspecters, running.filter(suspects)) &&
       waiting.every(({ holder, key }) =>
         back.some((owner) => hasHint(truth.of(key), { holder, owner })),
       )
@@ -228,8 +235,20 @@ const CLAIMS = {
       ),
     ) &&
     areTrueMoves(truth, moves),
-  leave: (truth, { node, moves }) => !truth.members.includes(node) && areTrueMoves(truth, moves),
+  leave: (truth, { node, moves, shortfall }) =>
+    !truth.members.includes(node) &&
+    areTrueMoves(truth, moves) &&
+    shortfall?.members === (truth.members.length < truth.n ? truth.members.length : undefined),
   event: (_, { text }) => text !== '',
+  // One moment does not show a mechanism. `walk.test.mjs` compares each change with the run's past.
+  'copy-change': (truth, { change: { key, node, isRemoved } }) =>
+    isRemoved ||
+    !truth.of(key).replicas.includes(node) ||
+    versionsOn(truth.of(key).nodes[node]).length > 0,
+  outdated: (truth, { request, winner }) =>
+    truth.versioning === 'last-write-wins' &&
+    requestIn(truth, request).outcome === 'ok' &&
+    same(valuesOf(newestOf(truth.of(request.key))), valuesOf([winner])),
 
   starting: ({ age }) => age < 6_000,
   connecting: ({ age, isServerUp }) => age < 6_000 || !isServerUp,

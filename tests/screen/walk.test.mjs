@@ -1,11 +1,12 @@
 // One seeded walk on the whiteboard of both engines. After each action, the cards, the table, the
-// open node and the statement must agree with the nodes. `SEEDS=3..4` runs one seed.
+// open node, the statement and the changes of copies must agree with the nodes. `SEEDS=3..4` runs one seed.
 
 import { beforeAll, describe, expect, test } from 'vitest';
 import { Rng } from '../../www/shared/rng';
 import { CLIENTS } from '../../www/src/features/whiteboard/board';
 import { insideOf } from '../../www/src/features/whiteboard/inside';
 import { storesOf } from '../../www/src/features/whiteboard/stores';
+import { copyStatementsOf } from '../../www/src/narrator/copy-changes';
 import { plainText } from '../../www/src/state/node-marks';
 import { loadModule } from '../stack/world.mjs';
 import { BOARDS } from './boards.mjs';
@@ -31,6 +32,8 @@ class Walker {
   /** The replicas of the table's keys before the latest join or removal. */
   formerReplicas = undefined;
   told = new Set();
+  /** Each named key's copies at the last check, unless a write of it was under way. */
+  copies = new Map();
 
   constructor(page, seed) {
     this.page = page;
@@ -142,7 +145,10 @@ class Walker {
         await change();
         this.expected = kinds.length > 0 ? kinds : undefined;
         this.formerReplicas = undefined;
+        this.copies.clear();
       };
+    const repairName = rng.pick(['hinted_handoff', 'read_repair', 'anti_entropy']);
+    const isOff = ring.run.snap.ring.switched_off?.includes(repairName) ?? false;
     const mayCrash = running.length > 3 ? 1 : 0;
     const mayGrow = board.canGrow && !page.isFull;
     return weighted(rng, [
@@ -160,6 +166,7 @@ class Walker {
       [1, () => page.run('quorum', setQuorum)],
       [isWhole ? 1 : 0, anew(page.reload)],
       [isWhole && mayGrow && page.closeTab ? 2 : 0, anew(page.closeTab, 'unknown')],
+      [ring.history ? 1 : 0, () => this.act([{ switch: { [repairName]: isOff } }], 'event')],
       [ring.history ? 1 : 0, anew(() => board.go('undo'))],
       [ring.history ? 1 : 0, anew(() => board.go('redo'))],
       [ring.history && !isCut ? 1 : 0, anew(() => board.setN(rng.pick([2, 3, 4])))],
@@ -244,10 +251,41 @@ class Walker {
   checkStatement(truthOf) {
     const { statement, sentence } = this.board;
     expect(flawOf(plainText(sentence), 450)).toBeUndefined();
-    if (this.expected) expect(this.expected, 'the latest action').toContain(statement.is);
+    if (this.expected)
+      expect([...this.expected, 'copy-change'], 'the latest action').toContain(statement.is);
     const truth = { ...truthOf(CART), of: truthOf, formerReplicas: this.formerReplicas };
     expect(falsehoodOf(truth, statement)).toBeUndefined();
     this.told.add(statement.is);
+  }
+
+  /** Returns what each member's disk has of a key, and the key's latest write. */
+  copiesOf({ nodes, members, requests, key }) {
+    const brief = ({ hintFor, versions }) => [Boolean(hintFor), valuesOf(versions)];
+    const write = requests.find((op) => op.key === key && op.kind !== 'get');
+    const disks = members.map((name) => [
+      name,
+      JSON.stringify(nodes[name].copies.map(brief).sort()),
+    ]);
+    return { disks: new Map(disks), write, at_ms: this.board.ring.run.snap.now };
+  }
+
+  /** Every change that no write has made has one statement, with the mechanism that a replay finds. */
+  checkChanges(truthOf) {
+    const { ring, keys } = this.board;
+    for (const key of keys) {
+      const told = ring.copyChanges.filter((change) => change.key === key);
+      const replayed = this.page.changes?.(key);
+      if (replayed) expect(told, `the changes of ${key}`).toMatchObject(replayed);
+      const [before, now] = [this.copies.get(key), this.copiesOf(truthOf(key))];
+      if (!before || before.write?.id !== now.write?.id) continue;
+      const statements = copyStatementsOf(told.filter(({ at_ms }) => at_ms >= before.at_ms - 1000));
+      const named = statements.flatMap(({ nodes, change }) => [...nodes, change.peer]);
+      for (const [node, disk] of now.disks) {
+        if (disk !== (before.disks.get(node) ?? '[]'))
+          expect(named, `who has ${key}`).toContain(node);
+      }
+      for (const { mechanism } of statements) this.told.add(mechanism);
+    }
   }
 
   async check() {
@@ -265,8 +303,12 @@ class Walker {
           this.checkTable,
           this.checkInside,
           this.checkStatement,
+          this.checkChanges,
         ])
           part.call(this, truthOf);
+        const all = board.keys.map((key) => [key, this.copiesOf(truthOf(key))]);
+        const isSettled = ([, { write, at_ms }]) => !write || write.started_ms < at_ms - 2_400;
+        this.copies = new Map(all.filter(isSettled));
         return true;
       } catch (error) {
         failure = error;
@@ -303,7 +345,7 @@ describe.each(Object.keys(BOARDS))('on %s nodes', (engine) => {
   });
 
   test.skipIf(process.env.SEEDS)('the seeds have drawn every kind of action', () => {
-    const kinds = 'saved read account down partition recovery join leave'.split(' ');
+    const kinds = 'saved read account down partition recovery join leave handoff'.split(' ');
     expect([...told]).toEqual(
       expect.arrayContaining([...kinds, engine === 'real' ? 'unknown' : 'pending']),
     );

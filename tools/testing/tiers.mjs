@@ -85,7 +85,7 @@ export const TIERS = {
     // Every lesson, released data, the scripting API, and the main path of each feature.
     e2e: [
       spec('accessibility/adapt', 'messages are drawn by a worker'),
-      spec('accessibility/axe', 'in a load, in its figures'),
+      spec('accessibility/axe', 'in a load’s figures'),
       spec('accessibility/focus'),
       spec('accessibility/translation'),
       spec('accessibility/touch', 'a node is tapped'),
@@ -100,7 +100,7 @@ export const TIERS = {
       spec('explore/gossip', 'by keyboard and by ear'),
       spec('explore/inspect'),
       spec('explore/join', 'a node is added by keyboard'),
-      spec('explore/load', 'a load is started by keyboard'),
+      spec('explore/load', 'tells a load’s 99.9th percentile'),
       spec('explore/many-nodes', 'one click kills ten'),
       spec('explore/recovery', 'the rings merge before the hints fly'),
       spec('explore/recovery', 'with reduced motion'),

@@ -19,12 +19,14 @@ mod verdict;
 mod zone_loss;
 
 use std::collections::BTreeMap;
+use std::rc::Rc;
 
 use crate::api::check::JournalDamage;
 use crate::base::blob::Key;
 use crate::base::id::NodeId;
 use crate::data::ring::Ring;
 use crate::data::version::Version;
+use crate::data::view::View;
 use crate::host::live::probe::ENTRIES_MAX;
 use crate::wire::probe::{Finding, Layout, NodeState, Probe, Response};
 use copies::Copies;
@@ -35,8 +37,8 @@ pub use zone_loss::Location;
 const PAUSES_MS: [u32; 5] = [0, 20, 80, 200, 400];
 /// If the ring is known not to be healthy, only this many of those questions are asked.
 const BRIEF_QUESTIONS: usize = 3;
-/// The most keys that a picture shows one by one.
-const LISTED_KEYS_MAX: usize = 400;
+/// The most keys that a picture shows one by one: the whiteboard's 1,200, and its visitor's own.
+const LISTED_KEYS_MAX: usize = 1_500;
 /// The most bytes of the keys in one probe.
 const KEY_BYTES_MAX: usize = 256 << 10;
 
@@ -311,6 +313,11 @@ impl Check {
 
     fn layout(&self) -> &Layout {
         self.layout.as_ref().expect("the stages after the first have a layout")
+    }
+
+    /// Returns the entry node's view of the membership, once that has responded.
+    pub fn view(&self) -> Option<&Rc<View>> {
+        self.layout.as_ref().map(|layout| &layout.view)
     }
 
     fn ring(&self) -> &Ring {

@@ -20,6 +20,7 @@ use crate::base::id::NodeId;
 use crate::base::map::Map;
 use crate::base::queue::push_bounded;
 use crate::data::version::Versioning;
+use crate::describe::versions::timestamp_ms;
 use actors::ActorNames;
 use requests::{Followed, Sent};
 
@@ -189,6 +190,7 @@ impl ReportObserver {
                 deleted: is_deleted.then_some(true),
                 clock: Entries(version.clock.counters().map(name).collect()),
                 metadata: None,
+                timestamp_ms: self.versioning.and_then(|it| timestamp_ms(it, version)),
             }
         };
         shown.map(describe).collect()

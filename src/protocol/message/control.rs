@@ -34,6 +34,27 @@ pub enum Control {
     PruneDeadlines,
     /// Brings all Merkle trees up to date, so that reading their hashes is cheap.
     RefreshTrees,
+    /// Switches repair mechanisms. One that comes back on is due at once, so ask for `next_wakeup`.
+    Switches(Switches),
+    /// The node has started with a lost disk, and without safe recovery. So it compares with each of
+    /// its peers once, even while anti-entropy is switched off.
+    DiskLost,
+}
+
+/// The repair mechanisms that may run, provided that the node's configuration enables them. A node
+/// starts with all of them on.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Switches {
+    pub hinted_handoff: bool,
+    /// A blocking read repair is a part of its read, and always runs.
+    pub read_repair: bool,
+    pub anti_entropy: bool,
+}
+
+impl Default for Switches {
+    fn default() -> Switches {
+        Switches { hinted_handoff: true, read_repair: true, anti_entropy: true }
+    }
 }
 
 /// The records of a transferred chunk that were refused, while all its others were stored.

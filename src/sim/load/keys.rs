@@ -12,6 +12,8 @@ pub struct Keys {
     keys: Vec<Key>,
     /// The sum of the weights up to each key. Empty: all weigh the same.
     reach: Vec<f64>,
+    /// Whether a key's name does not end with its index.
+    is_listed: bool,
 }
 
 impl Keys {
@@ -28,7 +30,11 @@ impl Keys {
                 reach.push(sum);
             }
         }
-        Keys { keys, reach }
+        Keys { keys, reach, is_listed: false }
+    }
+
+    pub fn listed(keys: Vec<Key>) -> Keys {
+        Keys { keys, reach: Vec::new(), is_listed: true }
     }
 
     pub fn key(&self, place: u32) -> &Key {
@@ -36,6 +42,9 @@ impl Keys {
     }
 
     pub(crate) fn contains(&self, key: &Key) -> bool {
+        if self.is_listed {
+            return self.keys.contains(key);
+        }
         let number = key.bytes().rsplit(|&byte| byte == b'-').next().unwrap_or_default();
         let place = str::from_utf8(number).ok().and_then(|number| number.parse::<usize>().ok());
         place.and_then(|place| self.keys.get(place)) == Some(key)

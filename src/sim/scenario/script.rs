@@ -64,16 +64,20 @@ pub fn action(entry: &EntryForm, resolver: &Resolver<'_>) -> Result<Action, BadI
 
 /// Refuses more loads than there may be, or loads whose clients have too much to remember.
 pub(super) fn check_workloads<'s>(script: impl Iterator<Item = &'s Entry>) -> Result<(), BadInput> {
-    let (mut loads, mut contexts, mut is_shop) = (0, 0, false);
-    for entry in script {
-        if let Some(plan) = entry.command().and_then(|command| command.load()) {
+    let (mut loads, mut contexts, mut verb) = (0, 0, "");
+    for command in script.filter_map(Entry::command) {
+        if let Some(plan) = command.load() {
             loads += 1;
-            is_shop = plan.is_shop;
+            verb = command.verb();
             contexts += u64::from(plan.clients) * u64::from(plan.keys);
         }
     }
-    let (verb, all) =
-        if is_shop { ("shop", "shops and workloads") } else { ("workload", "workloads") };
+    let is_shop = verb == "shop";
+    let all = match verb {
+        "shop" => "shops and workloads",
+        "workload" => "workloads",
+        _ => "fills, reads and workloads",
+    };
     if loads > LOADS_MAX {
         let allowed = format!("up to {LOADS_MAX} in a script");
         return Err(BadInput::new(verb, format!("{loads} {all}"), allowed));

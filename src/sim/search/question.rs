@@ -266,7 +266,7 @@ fn check_bounds(scenario: &Scenario, from: Instant) -> Result<(), BadInput> {
         let is_loading = command.load().is_some_and(|load| *at + load.lasts > from);
         let found = match command {
             Command::Shop(_) if is_loading => "a shop that is open",
-            Command::Workload(_) if is_loading => "a workload that ends",
+            _ if is_loading => "a workload that ends",
             Command::Join(_) if *at >= from => "a join",
             Command::Leave(_) if *at >= from => "a leave",
             _ => continue,

@@ -132,7 +132,7 @@ pub const END_CHECKS: &[EndCheck] = &[
         ),
         is_armed: |world| {
             let has_hints = world.counters().hints_stored > 0;
-            world.setup().config.hinted_handoff && has_hints && can_agree(world)
+            world.repairs().hinted_handoff && has_hints && can_agree(world)
         },
         judge: hints_go_home,
     },
@@ -298,12 +298,13 @@ fn all_have_compared(world: &World) -> bool {
     let others = world.truth().joined().count() as u64;
     let wanted = config.anti_entropy_interval.0.saturating_mul(2 * others);
     let healed = world.healed_at();
-    config.anti_entropy && healed.is_some_and(|healed| (world.now() - healed).0 >= wanted)
+    world.repairs().anti_entropy && healed.is_some_and(|healed| (world.now() - healed).0 >= wanted)
 }
 
 /// Whether nothing that lasts keeps the nodes from agreeing.
 fn can_agree(world: &World) -> bool {
-    is_ring_known(world) && records_have_room(world)
+    // A leaving node waits for its hints.
+    is_ring_known(world) && records_have_room(world) && world.switches().hinted_handoff
 }
 
 /// Whether what all nodes hold of each key would fit into one record. Values that no client

@@ -15,6 +15,7 @@ use crate::sim::verbs::message::OneMessage;
 use crate::sim::verbs::put::PutCommand;
 use crate::sim::verbs::reconnect::Reconnect;
 use crate::sim::verbs::shop::Shop;
+use crate::sim::verbs::switch::Switch;
 
 /// What a command can do to a world.
 pub trait Acts {
@@ -74,6 +75,9 @@ pub trait Acts {
 
     /// Sets the mean time between two visits to the latest shop. `None` stops the visits.
     fn set_traffic(&mut self, mean: Option<Span>);
+
+    /// Switches repair mechanisms on every node, and on those that start later.
+    fn switch(&mut self, switch: &Switch);
 
     fn pause(&mut self, id: NodeId);
 

@@ -12,6 +12,7 @@ pub mod crash;
 pub mod cut;
 pub mod delete;
 pub mod disk;
+pub mod fill;
 pub mod get;
 pub mod heal;
 pub mod join;
@@ -20,12 +21,14 @@ pub mod message;
 pub mod network;
 pub mod pause;
 pub mod put;
+pub mod reads;
 pub mod reconnect;
 pub mod restart;
 pub mod resume;
 pub mod shop;
 pub mod skew;
 pub mod slow;
+pub mod switch;
 pub mod traffic;
 pub mod workload;
 
@@ -255,6 +258,9 @@ verbs! {
     shop => Shop(shop::Shop),
     reconnect => Reconnect(reconnect::Reconnect),
     traffic => Traffic(traffic::Traffic),
+    fill => Fill(fill::Fill),
+    reads => Reads(reads::Reads),
+    switch => Switch(switch::Switch),
 }
 
 object! {

@@ -76,6 +76,7 @@ impl Verb for Shop {
             is_cart: true,
             is_shop: true,
             reads_back: false,
+            batch: None,
         };
         Ok(Shop {
             plan: Rc::new(plan),

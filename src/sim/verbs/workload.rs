@@ -109,6 +109,7 @@ impl Verb for Workload {
             is_cart,
             is_shop: false,
             reads_back,
+            batch: None,
         })))
     }
 

@@ -69,6 +69,7 @@ impl World {
 
     fn begin_op(&mut self, op: OpRecord) -> usize {
         let index = self.seen.ops.len();
+        self.follow_copies(Some(&op.key));
         self.seen.op_names.insert(op.name.clone(), index);
         self.seen.ops_by_key.or_insert_with(op.key.clone(), Default::default).push(index);
         self.seen.ops.push(op);

@@ -21,6 +21,7 @@ use crate::sim::verbs::message::OneMessage;
 use crate::sim::verbs::put::PutCommand;
 use crate::sim::verbs::reconnect::Reconnect;
 use crate::sim::verbs::shop::Shop;
+use crate::sim::verbs::switch::Switch;
 use crate::sim::world::World;
 
 impl World {
@@ -128,6 +129,7 @@ impl Acts for World {
     }
 
     fn crash(&mut self, id: NodeId, fate: DiskFate) {
+        let copies = self.followed_copies(id);
         let machine = &mut self.machines[id.index()];
         if machine.state == MachineState::Left {
             return;
@@ -137,6 +139,7 @@ impl Acts for World {
         self.choices.on_members();
         self.seen.counters.crashes += u64::from(was_running);
         self.crash_disk(id, fate);
+        self.follow_crash(id, fate, &copies);
     }
 
     fn set_health(&mut self, id: NodeId, health: Health, when_full: WhenFull, cause: u64) {
@@ -232,6 +235,10 @@ impl Acts for World {
 
     fn set_traffic(&mut self, mean: Option<Span>) {
         self.change_traffic(mean);
+    }
+
+    fn switch(&mut self, switch: &Switch) {
+        self.set_switches(switch.applied_to(self.switches));
     }
 
     fn pause(&mut self, id: NodeId) {

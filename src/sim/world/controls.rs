@@ -1,7 +1,8 @@
 //! What a real host tells its node besides messages and requests.
 
 use crate::base::id::NodeId;
-use crate::protocol::message::{Control, Input, Outbox};
+use crate::protocol::config::ReadRepair;
+use crate::protocol::message::{Control, Input, Outbox, Switches};
 use crate::sim::disk::WhenFull;
 use crate::sim::verbs::reconnect::Reconnect;
 use crate::sim::world::World;
@@ -35,8 +36,38 @@ impl World {
         }
     }
 
-    /// Tells a node that has just started about the full disks.
+    pub(super) fn set_switches(&mut self, switches: Switches) {
+        self.switches = switches;
+        // What is checked some time after a heal needs that time with these mechanisms.
+        self.seen.healed_at = self.seen.healed_at.map(|_| self.now);
+        for index in 0..self.machines.len() {
+            self.control(NodeId(index as u32), Control::Switches(switches));
+            self.set_wakeup(NodeId(index as u32));
+        }
+    }
+
+    pub(crate) fn switches(&self) -> Switches {
+        self.switches
+    }
+
+    /// Returns the repair mechanisms that the settings enable, and that are not switched off.
+    pub(crate) fn repairs(&self) -> Switches {
+        let (config, switches) = (&self.setup.config, self.switches);
+        Switches {
+            hinted_handoff: config.hinted_handoff && switches.hinted_handoff,
+            read_repair: config.read_repair != ReadRepair::Off && switches.read_repair
+                || config.is_repair_blocking(),
+            anti_entropy: config.anti_entropy && switches.anti_entropy,
+        }
+    }
+
+    /// Tells a node that has just started about its lost disk, the switches and the full disks.
     pub(super) fn repeat_controls(&mut self, id: NodeId) {
+        let config = &self.setup.config;
+        if self.machines[id.index()].is_disk_lost && config.anti_entropy && !config.safe_recovery {
+            self.control(id, Control::DiskLost);
+        }
+        self.control(id, Control::Switches(self.switches));
         self.control(id, Control::ReadOnly(self.machines[id.index()].disk.when_full.is_read_only));
         if let Some(full) = self.full_nodes.clone() {
             self.control(id, Control::FullNodes(full));
@@ -67,3 +98,6 @@ impl World {
         }
     }
 }
+
+#[cfg(all(test, not(target_arch = "wasm32")))]
+mod tests;

@@ -28,11 +28,11 @@ const THINK_MIN: Span = Span(10_000);
 const BEGIN_WITHIN: Span = Span::from_ms(1);
 
 /// Who sends a request.
-struct Sender {
-    load: usize,
-    client: usize,
+pub(super) struct Sender {
+    pub load: usize,
+    pub client: usize,
     /// The node of the shopper's visit, in a shop with `away`.
-    node: Option<NodeId>,
+    pub node: Option<NodeId>,
 }
 
 impl World {
@@ -45,6 +45,9 @@ impl World {
         }
         self.seen.load.on_begun(self.now, load.ends);
         self.begin_load_polls(index);
+        if let Some(batch) = &plan.batch {
+            return self.begin_batch(index, batch);
+        }
         let load = &mut self.loads.all[index];
         match plan.pace {
             Pace::Open { mean } => {
@@ -65,6 +68,9 @@ impl World {
         let load = &mut self.loads.all[index];
         if load.is_over(self.now) {
             return self.end_load_if_done(index);
+        }
+        if load.plan.batch.is_some() {
+            return self.continue_batch(index);
         }
         if self.is_arrival_cancelled(index) {
             return;
@@ -93,16 +99,19 @@ impl World {
             (false, false) => (OpKind::Put, Errand::Plain),
         };
         if !load.has_room(client) || self.loads.flights.len() >= IN_FLIGHT_MAX {
-            self.seen.load.dropped += 1;
-            self.seen.counters.load_dropped += 1;
-            return;
+            return self.count_dropped_request();
         }
         let node = self.node_for_visit(index, client, key);
         self.load_asks(Sender { load: index, client, node }, key, kind, errand, None);
     }
 
+    pub(super) fn count_dropped_request(&mut self) {
+        self.seen.load.dropped += 1;
+        self.seen.counters.load_dropped += 1;
+    }
+
     /// A client of a load asks. What a put carries is `value`, or something of its own.
-    fn load_asks(
+    pub(super) fn load_asks(
         &mut self,
         Sender { load: index, client, node }: Sender,
         key: u32,
@@ -287,6 +296,8 @@ impl World {
         load.client_mut(flight.client).in_flight -= 1;
         load.in_flight -= 1;
         let is_ok = outcome == Outcome::Ok;
+        let count = if is_ok { &mut load.tally.succeeded } else { &mut load.tally.failed };
+        *count = count.saturating_add(1);
         let is_change =
             load.plan.is_cart && (flight.kind != OpKind::Get || flight.errand == Errand::ToChange);
         let is_stale =

@@ -18,6 +18,11 @@ impl World {
         message.digest(&mut self.digest);
         self.seen.counters.messages_sent += 1;
         self.seen.counters.background_steps += u64::from(message.is_background());
+        if self.seen.read_counts.is_some()
+            && let Message::Fetched { request, .. } | Message::Refilling { request, .. } = message
+        {
+            self.count_read(from, to, request);
+        }
         let slowness = self.machines[from.index()].slowness;
         let fate = self.links.route(self.now, (from, to), &message, slowness);
         let Fate { taken, again, lost } = fate;

@@ -74,6 +74,18 @@ impl Sim {
         to_js(&health::report(self.world()))
     }
 
+    /// Returns the progress of the commands `fill` and `reads`.
+    #[wasm_bindgen(unchecked_return_type = "Batches")]
+    pub fn batches(&self) -> Result<JsValue, JsError> {
+        to_js(&self.world().batches())
+    }
+
+    /// Returns the latest changes of these keys' copies that no write has made, oldest first.
+    #[wasm_bindgen(js_name = copyChanges, unchecked_return_type = "CopyChange[]")]
+    pub fn copy_changes(&self, keys: Vec<String>) -> Result<JsValue, JsError> {
+        to_js(&self.world().copy_changes(&keys))
+    }
+
     /// Returns when and how each node has last learned each kind of news about a node.
     #[wasm_bindgen(unchecked_return_type = "Learning[]")]
     pub fn learnings(&self, about: u32) -> Result<JsValue, JsError> {

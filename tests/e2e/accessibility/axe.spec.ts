@@ -100,12 +100,11 @@ for (const width of [1440, 390]) {
   });
 }
 
-test('axe finds nothing in a load, in its figures and among the rarer faults', async ({ page }) => {
+test('axe finds nothing in a load’s figures and among the rarer faults', async ({ page }) => {
   const ring = await Playground.open(page);
-  await ring.at({ ...FULL, script: [] }, 0);
-  await ring.button('Load…').press('Enter');
-  expect(await violations(page), 'form').toEqual([]);
-  await ring.button('Start').press('Enter');
+  const workload = { clients: 10, keys: 20, ops_per_second: 50, for_ms: 20_000 };
+  await ring.at({ ...FULL, script: [{ at_ms: 1, workload }] }, 2000);
+  await page.getByRole('tab', { name: 'This ring' }).click();
   await expect(page.getByRole('table', { name: 'Load so far' })).toBeVisible();
   expect(await violations(page), 'figures').toEqual([]);
   await ring.node('B').press('Enter');

@@ -42,9 +42,6 @@ async function everywhere(page: Page, least: number): Promise<void> {
   expect(await smallerThan(page, least), 'with the cut').toEqual([]);
   await ring.button('Cancel').click();
   await ring.show('Stores');
-  await ring.button('Load…').click();
-  expect(await smallerThan(page, least), 'with a load').toEqual([]);
-  await ring.button('Cancel').click();
   await page.getByText('More faults').click();
   expect(await smallerThan(page, least), 'with the rarer faults').toEqual([]);
   await page.getByRole('button', { name: /^Scenario: / }).click();

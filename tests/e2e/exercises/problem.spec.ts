@@ -75,7 +75,7 @@ test('a link shows the student’s numbers in every view, and takes new ones', a
   await ann.getByRole('button', { name: 'Put' }).click();
   await expect(shownText(friend, 'the key at 0.8 are D, A and C')).toBeVisible();
   await showView(friend, 'Ring');
-  await friend.getByRole('button', { name: /^Add a node/ }).click();
+  await friend.getByRole('button', { name: 'Add a node…' }).click();
   await field(friend, 'position').fill('0.75');
   await expect(shownText(friend, 'B already has a token there.')).toBeVisible();
   await field(friend, 'position').fill('7/8');

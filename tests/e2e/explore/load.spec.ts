@@ -22,16 +22,11 @@ const seek = (page: Page, ms: number): Promise<void> =>
     await playground.seek(at);
   }, ms);
 
-test('a load is started by keyboard, and its 99.9th percentile is told', async ({ page }) => {
+test('the inspector tells a load’s 99.9th percentile', async ({ page }) => {
   const ring = await Playground.open(page);
-  await ring.at(RING, 0);
-  await ring.button('Load…').press('Enter');
-  const form = page.getByRole('form', { name: 'Start a load' });
-  await form.getByLabel('requests per s').fill('100');
-  await form.getByLabel('duration, s').fill('10');
-  await form.getByLabel('Zipf exponent').fill('0.99');
-  await form.getByRole('button', { name: 'Start' }).press('Enter');
-  await expect(form).toHaveCount(0);
+  const workload = { clients: 10, keys: 20, ops_per_second: 100, for_ms: 10_000, zipf: 0.99 };
+  await ring.at({ ...RING, script: [{ at_ms: 1, workload }] }, 0);
+  await page.getByRole('tab', { name: 'This ring' }).click();
   await seek(page, 12_000);
   const table = page.getByRole('table', { name: 'Load so far' });
   const reads = table.getByRole('row').filter({ has: page.getByText('reads', { exact: true }) });
@@ -51,23 +46,11 @@ test('a load is started by keyboard, and its 99.9th percentile is told', async (
   await expect(reads.getByRole('cell').first()).toHaveText(String(answers));
 });
 
-test('carts are merged by whoever writes, and a refused load says why and stays', async ({
-  page,
-}) => {
+test('the inspector tells how many versions the reads of carts have seen', async ({ page }) => {
   const ring = await Playground.open(page);
-  await ring.at(RING, 0);
-  await ring.button('Load…').press('Enter');
-  const form = page.getByRole('form', { name: 'Start a load' });
-  await form.getByLabel('clients').fill('0');
-  await form.getByRole('button', { name: 'Start' }).press('Enter');
-  await expect(page.getByRole('alert')).toContainText('workload.clients');
-  await expect(form).toBeVisible();
-  await form.getByLabel('clients').fill('8');
-  await form.getByLabel('keys').fill('1');
-  await form.getByLabel('arrivals').selectOption('closed loop: after a reply');
-  await form.getByLabel('shopping carts').check();
-  await form.getByRole('button', { name: 'Start' }).press('Enter');
-  await expect(form).toHaveCount(0);
+  const workload = { clients: 8, keys: 1, for_ms: 20_000, cart: true };
+  await ring.at({ ...RING, script: [{ at_ms: 1, workload }] }, 0);
+  await page.getByRole('tab', { name: 'This ring' }).click();
   await seek(page, 5000);
   await expect(page.getByRole('table', { name: 'Load so far' })).toBeVisible();
   await expect(page.getByRole('tabpanel', { name: 'This ring' })).toContainText(

@@ -181,7 +181,7 @@ test('a cart shows its history and its cause', async ({ page }) => {
   const ring = await pausedShop(page);
   await ring.act('E', 'Kill E');
   await ring.advance(12_000);
-  await page.getByRole('button', { name: /with fewer$/ }).click();
+  await page.getByRole('button', { name: /(with fewer|lack a replica|under-replicated)$/ }).click();
   await expect(page.locator('.strips .strip-span-hint').first()).toBeInViewport();
   await page.getByRole('button', { name: 'Why? is a copy in a hint' }).click();
   await page.getByRole('button', { name: /The cause: you killed E/ }).click();

@@ -98,7 +98,7 @@ test('by keyboard, a screen reader hears each fault, its cost and the recovery',
 
 test('a key shows its replicas, by its mark or by its state', async ({ page }) => {
   const ring = await degraded(page);
-  await page.getByRole('button', { name: /with fewer$/ }).click();
+  await page.getByRole('button', { name: /(with fewer|lack a replica|under-replicated)$/ }).click();
   await expect(page.locator('.label.is-hint')).toContainText('hint for E');
   await expect(page.locator('.label[data-of="E"]')).toContainText('down');
   expect(await violations(page)).toEqual([]);

@@ -133,3 +133,12 @@ fn a_crash_is_listed_by_what_becomes_of_its_disk() {
         assert_eq!(json!(setup.script[0].command().unwrap().action_kind()), kind);
     }
 }
+
+#[test]
+fn the_swarm_switches_each_mechanism_off_and_on() {
+    let all: String = (0..60).map(|seed| draw::json(Profile::Paper, seed)).collect();
+    for mechanism in ["hinted_handoff", "read_repair", "anti_entropy"] {
+        let times = |is_on| all.matches(&format!(r#""switch":{{"{mechanism}":{is_on}}}"#)).count();
+        assert!(times(false) > 0 && times(false) == times(true), "{mechanism}");
+    }
+}

@@ -17,7 +17,7 @@ export interface Abandoned {
  */
 export type Absence = "crashed" | "paused" | "left" | "unknown";
 
-export type ActionKind = "kill" | "erase" | "restore" | "pause" | "slow" | "skew" | "full-disk" | "failing-disk" | "slow-disk" | "cut" | "clog" | "message" | "latency" | "loss" | "duplicates" | "damage" | "join" | "leave" | "restart" | "resume" | "repair-disk" | "reconnect" | "heal" | "workload" | "shop" | "traffic";
+export type ActionKind = "kill" | "erase" | "restore" | "pause" | "slow" | "skew" | "full-disk" | "failing-disk" | "slow-disk" | "cut" | "clog" | "message" | "latency" | "loss" | "duplicates" | "damage" | "join" | "leave" | "restart" | "resume" | "repair-disk" | "reconnect" | "heal" | "workload" | "shop" | "traffic" | "switch";
 
 /**
  * A replica's acknowledgement.
@@ -47,6 +47,37 @@ export interface Backlog {
      */
     delay_ms: number;
     is_full: boolean;
+}
+
+/**
+ * The progress of one such command.
+ */
+export interface BatchProgress {
+    /**
+     * The numbers of its first and its last key.
+     */
+    from: number;
+    to: number;
+    hot?: string;
+    began_ms: number;
+    requests: number;
+    succeeded: number;
+    failed: number;
+}
+
+export interface Batches {
+    /**
+     * Every `fill` so far, oldest first.
+     */
+    fills: BatchProgress[];
+    /**
+     * The latest `reads`.
+     */
+    reads: BatchProgress | null;
+    /**
+     * By node: how many of those reads it has answered from its own store.
+     */
+    answered: number[];
 }
 
 /**
@@ -192,6 +223,30 @@ export interface Conflict {
     id: number;
     name: string;
     reason: string;
+}
+
+/**
+ * A node's replica of a key, or its hint for another node, has changed other than by a write.
+ */
+export interface CopyChange {
+    key: string;
+    at_ms: number;
+    node: number;
+    hint_for: number | null;
+    reason: ChangeReason;
+    /**
+     * The node that has sent the record, or whose acknowledgement lets it be dropped.
+     */
+    peer: number | null;
+    is_removed: boolean;
+    /**
+     * Whether the node is refilling a lost disk.
+     */
+    is_refill: boolean;
+    /**
+     * Present for anti-entropy.
+     */
+    range: RangeRepair | null;
 }
 
 export interface Counterexample {
@@ -633,7 +688,7 @@ export interface HealthReport {
      */
     load?: RingLoad;
     /**
-     * Present after a join or a removal in a simulated ring.
+     * Present after a join or a removal, on a real ring only if its keys are listed.
      */
     rebalancing?: Rebalancing;
 }
@@ -1807,6 +1862,14 @@ export type Pumped = Effects & { dials: Dial[] };
 export type Quorum = "sloppy" | "strict" | "primaries";
 
 /**
+ * How many records of a range an exchange has sent to a node, which now has `keys` in it.
+ */
+export interface RangeRepair {
+    sent: number;
+    keys: number;
+}
+
+/**
  * A version with its value as bytes.
  */
 export interface RawVersion {
@@ -1834,6 +1897,7 @@ export interface Rebalancing {
      * The replicas of all keys, including those that stay.
      */
     replicas: number;
+    routes: ReplicaMoves[];
 }
 
 /**
@@ -1965,6 +2029,21 @@ export interface RepairCounts {
      * False if more keys may need repair, because a real node could not be asked.
      */
     is_complete: boolean;
+}
+
+/**
+ * The replicas that one node takes over from another.
+ */
+export interface ReplicaMoves {
+    /**
+     * Null if the keys had fewer than N replicas.
+     */
+    from: string | null;
+    to: string;
+    /**
+     * How many of them have arrived.
+     */
+    moved: number;
 }
 
 /**
@@ -2135,6 +2214,10 @@ export interface Ring {
      * Links that are holding messages back. Simulated rings only.
      */
     clogs?: Cut[];
+    /**
+     * The mechanisms that a `switch` has turned off, by its fields. Absent if there are none.
+     */
+    switched_off?: ("hinted_handoff" | "read_repair" | "anti_entropy")[];
     until_ms: number;
     /**
      * The time of the script's last entry.
@@ -2771,7 +2854,7 @@ export interface Step {
     detail: StepDetail;
 }
 
-export type StepDetail = { type: "request"; op: OpKind; key: Value; value: Value | null; client: string | null; tag: number | null } | { type: "quorum"; need: number } | { type: "acknowledgement"; node: number; stands_in_for: number | null } | { type: "timeout"; node: number } | { type: "response"; outcome: Outcome; latency_ms: number; error: string | null; versions: Version[] } | { type: "send"; message: TracedMessage } | { type: "receive"; message: TracedMessage } | { type: "change"; key: Value; hint_for: number | null; reason: ChangeReason } | { type: "news"; kind: NewsKind; about: number; by: LearnedBy };
+export type StepDetail = { type: "request"; op: OpKind; key: Value; value: Value | null; client: string | null; tag: number | null } | { type: "quorum"; need: number } | { type: "acknowledgement"; node: number; stands_in_for: number | null } | { type: "timeout"; node: number } | { type: "response"; outcome: Outcome; latency_ms: number; error: string | null; versions: Version[] } | { type: "send"; message: TracedMessage } | { type: "receive"; message: TracedMessage } | { type: "change"; key: Value; hint_for: number | null; reason: ChangeReason; peer: number | null } | { type: "news"; kind: NewsKind; about: number; by: LearnedBy };
 
 export interface StoredHint {
     for: string;
@@ -3096,6 +3179,10 @@ export interface Version {
      */
     clock: Entries<number>;
     metadata?: Entries<string>;
+    /**
+     * Only under last write wins: when it was written, by its coordinator's clock.
+     */
+    timestamp_ms?: number;
     /**
      * Identifies the version on every node, as 16 hex digits. No merge changes it.
      */

@@ -426,6 +426,9 @@ export interface EntryForm {
   shop?: ShopForm | null;
   reconnect?: ReconnectForm | null;
   traffic?: TrafficForm | null;
+  fill?: FillForm | null;
+  reads?: ReadsForm | null;
+  switch?: SwitchForm | null;
   expect?: PredicateForm | null;
 }
 /**
@@ -882,6 +885,63 @@ export interface TrafficForm {
    * The mean rate of reads and writes together, if no read fails. 0 stops the shoppers.
    */
   requests_per_second: number;
+}
+/**
+ * Writes the keys `cart:FROM` to `cart:TO` once each, one every 4 ms, through random nodes.
+ */
+export interface FillForm {
+  /**
+   * The number of the first key.
+   */
+  from: number;
+  /**
+   * The number of the last key. One command writes up to 10,000 keys.
+   */
+  to: number;
+}
+/**
+ * Reads the keys `cart:FROM` to `cart:TO` in turn, through random nodes. It ends any earlier
+ * `reads`.
+ */
+export interface ReadsForm {
+  /**
+   * The number of the first key.
+   */
+  from: number;
+  /**
+   * The number of the last key. One command reads up to 10,000 keys.
+   */
+  to: number;
+  /**
+   * The number of reads.
+   */
+  requests: number;
+  /**
+   * The time over which the reads are spread evenly.
+   */
+  for_ms: number;
+  /**
+   * A key that gets every second read. It may be any key.
+   */
+  hot?: string | null;
+}
+/**
+ * Switches repair mechanisms off or on, also for nodes that restart or join later. It is no
+ * fault, so `heal` leaves it alone. It cannot enable what `config` disables.
+ */
+export interface SwitchForm {
+  /**
+   * While it is off, fallback nodes keep their hints. Switching it on starts it now.
+   */
+  hinted_handoff?: boolean | null;
+  /**
+   * Whether a coordinator updates stale replicas after its reply.
+   */
+  read_repair?: boolean | null;
+  /**
+   * Refills go on while it is off. Switching it on makes each node compare with all its peers.
+   */
+  anti_entropy?: boolean | null;
 }
 /**
  * A condition on the state of the run. Give exactly one field.

@@ -12,6 +12,9 @@ export const STRIDE = 8;
 
 export const LAYOUT = 1;
 
+/** The requests of workloads, and of `fill` and `reads`, have this number or a higher one. */
+export const FIRST_LOAD_OP = 2 ** 24;
+
 export class FrameView {
   #data: Float64Array = new Float64Array(HEADER);
 
@@ -100,6 +103,10 @@ export class FrameView {
   /** 0 well, 1 lost, 2 full, 3 failing, 4 slow. */
   nodeDisk(i: number): number {
     return this.#node(i, FrameNode.Disk);
+  }
+  /** By how many milliseconds its wall clock is ahead. */
+  nodeSkew(i: number): number {
+    return this.#node(i, FrameNode.Skew);
   }
   nodeDiskLost(i: number): boolean {
     return this.nodeDisk(i) === 1;

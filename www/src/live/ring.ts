@@ -26,6 +26,7 @@ import type { Situation } from '../state/shop/situation';
 import { UiState } from '../state/ui-state';
 import { connectVisit } from './acting/balancer';
 import { Client } from './acting/client';
+import { Filler } from './acting/filler';
 import { HeldRequest, type HoldPlan, type SendRequest } from './acting/held-request';
 import { Shoppers } from './acting/shoppers';
 import type { OtherTabs } from './hosting/other-tabs';
@@ -47,6 +48,7 @@ import { LiveOutcomes } from './observing/outcomes';
 import { RecoveryReplay } from './observing/recovery-replay';
 import { Replay } from './observing/replay';
 import { Sample } from './observing/sample';
+import { recordsOf } from './observing/stored';
 import { Transports } from './observing/transports';
 import { ZoneOrder } from './observing/zone-order';
 import { Stage } from './stage';
@@ -60,6 +62,8 @@ const NEWS_MS = 8_000;
 const SMALL_CLASS = 8;
 /** All events of a request have been reported this long after it was sent. */
 const EVENTS_KNOWN_MS = 4_000;
+/** From this many keys on, the whiteboard draws them as dots and bars. */
+const MANY_KEYS = 50;
 const RENDER_MS = 30;
 const WAIT_MS = 1_000;
 /** The shop's figures change all the time, and its nodes may share the processor with the page. */
@@ -84,6 +88,14 @@ export class LiveRing extends Emitter<'reported'> {
     },
     onError: this.ui.say,
     onExpired: () => this.ui.changed(),
+  });
+  readonly filler: Filler = new Filler({
+    observer: () => this.observer,
+    connect: (number) => connectVisit(this.reports, this.members, number, this.zones.homes),
+    changed: () => {
+      this.health?.hurry();
+      this.#updateSoon();
+    },
   });
   readonly idleLimit = new IdleLimit(() => this.fail(DISCONNECTED));
   readonly startProgress = new StartProgress();
@@ -120,6 +132,8 @@ export class LiveRing extends Emitter<'reported'> {
   quorums: { r?: number; w?: number } = {};
   /** Whether the start is over: the members have reported, and have found each other. */
   isSettled = false;
+  /** It stays set when disks are lost. */
+  hasManyKeys = false;
   /** Why there is no ring to show. */
   failure = '';
   /** The node that the link asks for, if the failure is that another tab runs it. */
@@ -147,7 +161,8 @@ export class LiveRing extends Emitter<'reported'> {
     if (visit.isShop) [this.subject, this.#key] = [{ kind: 'shop' }, ''];
     this.replay = new Replay({
       wantsKey: (key, isRequest) =>
-        key === this.#key || (isRequest && this.subject.kind === 'latest' && !isCartKey(key)),
+        (key === this.#key && !this.filler.isWriting(key)) ||
+        (isRequest && this.subject.kind === 'latest' && !isCartKey(key) && !this.filler.has(key)),
       wantsNews: (kind, about, node) => this.#wantsNews(kind, about, node),
       showKey: async (key) => {
         // A request of a named client may still be waiting when the visitor turns to the shop.
@@ -227,6 +242,13 @@ export class LiveRing extends Emitter<'reported'> {
     return this.follow({ kind: 'shop' });
   }
 
+  /** Begins to write the added keys with these numbers. */
+  async fill(from: number, to: number): Promise<void> {
+    await this.held?.end('request');
+    this.filler.fill(from, to);
+    this.update();
+  }
+
   /** Shows this key, once the nodes have reported on it. */
   async show(key: string): Promise<void> {
     const { reports } = this;
@@ -297,6 +319,7 @@ export class LiveRing extends Emitter<'reported'> {
       if (this.visit.kind === 'watch' && !this.visit.isClass) rememberWatched(this.visit.link);
       if (this.visit.kind === 'own' && this.visit.isShop) this.shoppers.start(false);
     }
+    this.#noteManyKeys(reports);
     this.zones.update(this.members, this.isSettled);
     this.detection.update();
     reports.observer.askForNews(this.isShop && this.isSettled, showsGossip(ui));
@@ -316,6 +339,16 @@ export class LiveRing extends Emitter<'reported'> {
     if (isWaiting) this.#waitTimer = setTimeout(this.#updateSoon, WAIT_MS);
     if (this.isShop && (!reports.isQuiet || this.recovery.showing)) this.#updateSoon();
     ui.changed();
+  }
+
+  #noteManyKeys({ view }: Reports): void {
+    if (this.hasManyKeys || !this.hasBoard || !view) return;
+    const replicas = this.members.reduce(
+      (sum, it) => sum + recordsOf(it.observed?.report?.node),
+      0,
+    );
+    this.hasManyKeys = this.filler.fills.length > 0 || replicas >= MANY_KEYS * view.ring.n;
+    if (this.hasManyKeys) this.health?.hurry();
   }
 
   /** Reports come in bursts, and one rendering serves a whole burst. */
@@ -377,7 +410,8 @@ export class LiveRing extends Emitter<'reported'> {
       reports: this.reports,
       faults: () => this.faults,
       isVisitors: (key) => this.own !== undefined || this.client.hasPut(key),
-      listsKeys: () => this.isShop,
+      isShop: () => this.isShop,
+      listsKeys: () => this.isShop || this.hasManyKeys,
       isHeld: () => this.holding !== undefined,
       onLost: (writes) => {
         this.losses = this.observer.losses();

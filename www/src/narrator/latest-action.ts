@@ -2,7 +2,7 @@
 
 import { copiesOf } from '../account/copies';
 import { type Facts, factsOf } from '../account/facts';
-import { INSTANT_MS, lastsAt, ROUNDING_MS } from '../engine/actions';
+import { emptiedNodes, INSTANT_MS, lastsAt, ROUNDING_MS } from '../engine/actions';
 import { membersIn, nodeHitBy, replicasIn } from '../engine/members';
 import type { ShownKey, Snapshot } from '../engine/protocol';
 import type { KeyView, LogEvent, LostWrite, OpView, RunAction } from '../engine/types';
@@ -10,10 +10,13 @@ import { countedAnswersOf } from '../state/acknowledgements';
 import { isInFlight } from '../state/in-flight';
 import { isOfWorkload } from '../state/request-names';
 import type { RingPort } from '../state/ring-port';
+import { repairsOff } from '../state/switches';
 import { hasMade, includes } from '../state/versions';
+import { delayOf, outdatedOf, returnedBy, unhintedStaleKeys } from './causes';
+import { batchStatement, latestBatchOf, movesOf, refillOf } from './data';
 import { partitionOf } from './key-state';
 import { pendingOf } from './pending';
-import type { KeyMove, Statement } from './statements';
+import type { KeyMove, Of, Statement } from './statements';
 
 /** Returns nothing until the ring has told enough. */
 export function latestActionOf(port: RingPort): Statement | undefined {
@@ -24,6 +27,16 @@ export function latestActionOf(port: RingPort): Statement | undefined {
 /** The silence of a node counts as a pause some time after it has begun. The ring's status tells of it. */
 export const lastAction = ({ actions, state }: Snapshot): RunAction | undefined =>
   actions.findLast(({ kind, nodes: [node = ''] }) => kind !== 'pause' || state.nodes[node]);
+
+const lastRequest = ({ ops }: Snapshot): OpView | undefined =>
+  ops.find(({ id }) => !isOfWorkload(id));
+
+/** Returns when the latest request, action or batch began, or -1 if there has been none. */
+export function actedAt(port: RingPort): number {
+  const { snap } = port.run;
+  const times = snap ? [lastRequest(snap)?.started_ms, lastAction(snap)?.from_ms] : [];
+  return Math.max(...[...times, latestBatchOf(port)?.began_ms].map((at_ms) => at_ms ?? -1));
+}
 
 /** Says where the selected key belongs. */
 export function placementOf({ key: view, ring }: Snapshot): Statement | undefined {
@@ -42,8 +55,10 @@ class LatestAction {
   ) {}
 
   statement(): Statement | undefined {
-    const { ops, ring } = this.snap;
-    const request = ops.find(({ id }) => !isOfWorkload(id));
+    const { ring } = this.snap;
+    const batch = latestBatchOf(this.port);
+    if (batch && batch.began_ms === actedAt(this.port)) return batchStatement(this.port, batch);
+    const request = lastRequest(this.snap);
     const action = lastAction(this.snap);
     if (!action || (request && request.started_ms > action.from_ms))
       return request ? this.#request(request) : placementOf(this.snap);
@@ -95,14 +110,16 @@ class LatestAction {
     const repairs = this.#eventsSince('read-repair', request.started_ms);
     const sent = repairs.flatMap(({ key, peer }) => (key === request.key ? (peer ?? []) : []));
     const updated = unique(sent).map((node) => this.port.run.nodeName(node));
-    return { is: 'read', request, responders: this.#responders(request), updated };
+    const delay = delayOf(this.port, request);
+    return { is: 'read', request, responders: this.#responders(request), updated, delay };
   }
 
   #saved(request: OpView, view: KeyView, facts: Facts): Statement {
     const isReplicating = this.#isInFlight(request, this.snap.now + ROUNDING_MS);
     const isAlive = request.versions.some((one) => includes(view.alive, one));
     const isSurvived = request.kind === 'delete' && view.alive.some(({ deleted }) => !deleted);
-    if (!isAlive || isSurvived) return { is: 'account', facts };
+    if (!isAlive || isSurvived)
+      return outdatedOf(this.port, request, view) ?? { is: 'account', facts };
     const context = this.port.receipts.find(({ id }) => id === request.context);
     return {
       is: 'saved',
@@ -112,6 +129,8 @@ class LatestAction {
       siblings: view.alive.length,
       replaced: context?.versions.length ?? 0,
       discarded: this.#discardedSince(request.started_ms).filter(({ key }) => key === request.key),
+      delay: delayOf(this.port, request),
+      returned: returnedBy(this.port, request),
     };
   }
 
@@ -153,7 +172,10 @@ class LatestAction {
           .flatMap((it) => [it.from, it.to]);
         const side = sides.find((it) => it.includes(node))?.filter((name) => name !== node);
         const { hasUnwatchedKeys: hasOtherKeys } = this.port;
-        return { is: kind, node, side, moves: this.#moves(), hasOtherKeys };
+        const members = membersIn(ring).length;
+        const shortfall = members < ring.n ? { members, n: ring.n } : undefined;
+        const all = movesOf(this.port, action);
+        return { is: kind, node, side, moves: this.#moves(), hasOtherKeys, all, shortfall };
       }
     }
     const [event] = this.#eventsSince('fault', from_ms);
@@ -162,6 +184,9 @@ class LatestAction {
 
   #down(node: string, { kind, from_ms }: RunAction): Statement {
     const running = Object.values(this.snap.state.nodes).filter(({ state }) => state === 'up');
+    // A real node's loss is dated by its report, which can precede the action.
+    const start = this.snap.actions.findLast((it) => it.kind === 'restart' && it.nodes[0] === node);
+    const since_ms = start?.from_ms ?? 0;
     const losses = this.snap.health?.lost.filter(({ at_ms }) => at_ms >= from_ms) ?? [];
     return {
       is: 'down',
@@ -169,6 +194,11 @@ class LatestAction {
       hasLostDisk: kind === 'erase',
       isSuspected: running.length > 0 && running.every(({ suspects }) => suspects?.includes(node)),
       lostKeys: unique(losses.map(({ key }) => key)),
+      lostHints: this.port.copyChanges.flatMap(({ key, hintFor: owner, ...change }) =>
+        owner && change.node === node && change.reason === 'lost_disk' && change.at_ms >= since_ms
+          ? { key, owner }
+          : [],
+      ),
     };
   }
 
@@ -196,7 +226,20 @@ class LatestAction {
           : [],
       ),
       discarded: this.#discardedSince(from_ms),
+      unhinted: node ? unhintedStaleKeys(this.port, node) : [],
+      off: repairsOff(run),
+      refill: node ? this.#refill(node) : undefined,
     };
+  }
+
+  #refill(node: string): Of<'recovery'>['refill'] {
+    const { actions } = this.snap;
+    const stored = this.port.keysStoredOn(node);
+    const loss = actions.findLast(({ kind, nodes }) => kind === 'erase' && nodes[0] === node);
+    const isRefill = this.port.hasManyKeys && emptiedNodes(actions).includes(node);
+    return isRefill && loss && stored !== undefined
+      ? { stored, routes: refillOf(this.port, node, loss.from_ms) }
+      : undefined;
   }
 
   #moves(): KeyMove[] | undefined {

@@ -5,9 +5,10 @@ import type { Detection } from '../state/detection';
 import type { ShownRequest } from '../state/in-flight';
 import type { RingPort } from '../state/ring-port';
 import { ANN, BOB, Cart } from './cart';
+import { withLaterChange } from './copy-changes';
 import { withDetection } from './detection';
 import { withAccount } from './disturbance';
-import { lastAction, latestActionOf } from './latest-action';
+import { actedAt, latestActionOf } from './latest-action';
 import { progressOf } from './pending';
 import type { Action, Narration, Repaired, Statement } from './statements';
 import { tourOf } from './tour';
@@ -41,10 +42,13 @@ export function narrate(port: RingPort, tour?: TourFacts): RingNarration {
   const guided =
     tour && (port.ui.selection.key === CART ? narrateTour(cart, tour) : leadToCart(cart));
   const action = repair ?? (status?.isPassing ? undefined : guided?.action);
-  const actedAt = Math.max(snap.ops[0]?.started_ms ?? 0, lastAction(snap)?.from_ms ?? 0);
-  if (status && (status.since_ms ?? 0) >= actedAt) return { statement: status.statement, action };
+  const acted_ms = actedAt(port);
+  if (status && (status.since_ms ?? 0) >= acted_ms) return { statement: status.statement, action };
   const latest = latestActionOf(port);
-  if (!tour?.isOn) return { statement: latest, action, isAtWork: guided?.isAtWork };
+  if (!tour?.isOn) {
+    const statement = withLaterChange(latest, acted_ms, port.copyChanges);
+    return { statement, action, isAtWork: guided?.isAtWork };
+  }
   const statement = isAboutCart(cart, latest) ? guided?.statement : latest;
   const repaired = guided?.isAtWork ? undefined : tour.repaired;
   return { statement: statement && { ...statement, repaired }, action, isAtWork: guided?.isAtWork };
@@ -74,5 +78,5 @@ function isAboutCart(cart: Cart, latest: Statement | undefined): boolean {
   const { snap, view, replicas } = cart;
   const hasDiscarded = latest && 'discarded' in latest && latest.discarded.length > 0;
   const isKnown = view && replicas.every(cart.node) && !snap.leavers?.length;
-  return Boolean(isKnown) && !hasDiscarded && latest?.is !== 'join' && latest?.is !== 'leave';
+  return Boolean(isKnown) && !hasDiscarded && !['join', 'leave', 'fill'].includes(latest?.is ?? '');
 }

@@ -9,6 +9,8 @@ import { markNode, nodeList, plainText, withVerb } from '../state/node-marks';
 import { quorumText } from '../state/request-names';
 import { count, reasonOf, shortened } from '../state/text';
 import * as action from './action-words';
+import { copyChange } from './copy-words';
+import * as data from './data-words';
 import * as detection from './detection-words';
 import type { Of, Shortage, Statement } from './statements';
 import { STEP_WORDS } from './steps';
@@ -64,6 +66,10 @@ const SENTENCES: Sentences = {
   join: action.membership,
   leave: action.membership,
   event: ({ text }) => text,
+  outdated: action.outdated,
+  fill: data.fill,
+  reads: data.reads,
+  'copy-change': copyChange,
 
   stored: ({ nodes, bystanders, next }) => {
     const stored = `${withVerb(nodes, 'stores', 'each store')} a replica.`;

@@ -7,10 +7,19 @@ import type { Runtime } from '../../shared/observer/protocol';
 import type { Copies, Hint } from '../account/copies';
 import type { Facts } from '../account/facts';
 import type { Command } from '../engine/actions';
-import type { LostWrite, OpView } from '../engine/types';
+import type {
+  BatchProgress,
+  LostWrite,
+  OpView,
+  Rebalancing,
+  ReplicaMoves,
+  Value,
+} from '../engine/types';
 import type { Recovery } from '../state/outlook/outlook';
 import type { Remedy } from '../state/remedies';
+import type { KeyChange } from '../state/ring-port';
 import type { StatusStatement } from '../state/ring-status';
+import type { Repair } from '../state/switches';
 import type { StepStatement } from './steps';
 
 /** The key of a statement, and the client from whose side it is told. */
@@ -123,7 +132,66 @@ export interface KeyMove {
   isStranded: boolean;
 }
 
+/** For whom a request has waited: replicas that were replaced after the timeout, or slow nodes. */
+export type Delay =
+  | { is: 'timeout'; coordinator: string; timeout_ms: number; nodes: string[]; fallbacks: string[] }
+  | { is: 'slow'; took_ms: number; nodes: string[] };
+
+/** An item of a merge, and the client that had removed it. */
+export interface ReturnedItem {
+  item: string;
+  client?: string;
+}
+
+/** The nodes with the highest and the lowest count of something. */
+export type Spread = Record<'most' | 'least', { node: string; count: number }>;
+
+export type Moves = Rebalancing;
+
+export type CopyMechanism =
+  | 'handoff'
+  /** The replica already had what the hint held. */
+  | 'hint-deleted'
+  | 'hint-lost'
+  | 'hint-readdressed'
+  | 'read-repair'
+  | 'anti-entropy'
+  | 'refill'
+  | 'transfer'
+  | 'dropped'
+  | 'collected'
+  | 'lost'
+  | 'unreported';
+
+type DataStatement =
+  /** `stored` is absent if some node has not reported its keys. */
+  | { is: 'fill'; batch: BatchProgress; stored?: Spread }
+  | {
+      is: 'reads';
+      batch: BatchProgress;
+      answered?: Spread;
+      /** The hot key's replicas, the fewest reads that one has answered, and the most of another node. */
+      hot?: { replicas: string[]; least: number; othersMost?: number };
+    }
+  /** `change` is the first of these nodes' changes. */
+  | {
+      is: 'copy-change';
+      mechanism: CopyMechanism;
+      change: KeyChange;
+      nodes: string[];
+      isHintDeleted?: boolean;
+    };
+
 type RequestStatement =
+  /** Under last write wins, an earlier write with a later timestamp has stayed. */
+  | {
+      is: 'outdated';
+      request: OpView;
+      timestamp_ms: number;
+      winner: { client?: string; value?: Value; timestamp_ms: number };
+      /** The request's coordinator, if its clock is behind. */
+      slowClock?: string;
+    }
   | {
       is: 'pending';
       request: OpView;
@@ -145,16 +213,26 @@ type RequestStatement =
       replaced: number;
       /** The acknowledged writes that the versioning has discarded since it began. */
       discarded: LostWrite[];
+      delay?: Delay;
+      returned: ReturnedItem[];
     }
   /** Read repair has sent the newer data to the `updated` nodes. */
-  | { is: 'read'; request: OpView; responders: string[]; updated: string[] }
+  | { is: 'read'; request: OpView; responders: string[]; updated: string[]; delay?: Delay }
   /** What has become of a request, or else of a key's copies. */
   | { is: 'account'; facts: Facts };
 
 type ActionStatement =
   /** Without `replicas`, it gives only the rule. They may be fewer than `n`. */
   | { is: 'placement'; n: number; key?: string; replicas?: string[]; hasZones?: boolean }
-  | { is: 'down'; node: string; hasLostDisk: boolean; isSuspected: boolean; lostKeys: string[] }
+  | {
+      is: 'down';
+      node: string;
+      hasLostDisk: boolean;
+      isSuspected: boolean;
+      lostKeys: string[];
+      /** The hints of watched keys that were on its disk. */
+      lostHints: { key: string; owner: string }[];
+    }
   | { is: 'partition'; from: string[]; to: string[]; isOneWay: boolean }
   | {
       is: 'recovery';
@@ -166,6 +244,12 @@ type ActionStatement =
       delivered: KeyHint[];
       /** The acknowledged writes that the versioning has discarded since then. */
       discarded: LostWrite[];
+      /** The watched keys of which the node is a stale replica, and for which there is no hint. */
+      unhinted: string[];
+      /** The repair mechanisms that do not run. */
+      off: Repair[];
+      /** Among many keys, if the node had lost its disk: what it stores, and who has sent that. */
+      refill?: { stored: number; routes: ReplicaMoves[] };
     }
   | {
       is: 'join' | 'leave';
@@ -176,6 +260,10 @@ type ActionStatement =
       moves?: KeyMove[];
       /** Whether the nodes store keys that the table does not show. */
       hasOtherKeys: boolean;
+      /** The replicas of all keys that move, if there are many. */
+      all?: Moves;
+      /** Set if fewer than N members are left. */
+      shortfall?: { members: number; n: number };
     }
   /** A class's ring at rest. `phone` is a replica that can be locked. */
   | { is: 'class'; devices: number; replicas: string[]; phone?: string; isEmpty: boolean }
@@ -192,6 +280,7 @@ export type Statement = (
   | VersionStatement
   | OutageStatement
   | RequestStatement
+  | DataStatement
   | ActionStatement
   | StatusStatement
   | StepStatement

@@ -3,7 +3,7 @@
 import { html, type LitElement } from 'lit';
 import { Board, CLIENTS } from '../features/whiteboard/board';
 import { BoardFigure } from '../features/whiteboard/figure';
-import { insidePanel } from '../features/whiteboard/inside';
+import { lowerPanel } from '../features/whiteboard/inside';
 import { BoardScreen, styles } from '../features/whiteboard/screen';
 import { storesTable } from '../features/whiteboard/stores';
 import type { RingPort } from '../state/ring-port';
@@ -19,7 +19,7 @@ export function liveWhiteboard(ring: RingPort, host: LitElement, hooks: BoardHoo
   ring.ui.on('inspect', () => sheet.choose('insp'));
 
   function screen({ header, guidance, alerts, hosts, tools }: BoardRegions): Screen {
-    const stores = () => [storesTable(board), insidePanel(board)];
+    const stores = () => [storesTable(board), lowerPanel(board)];
     if (!ring.ui.isPhone) {
       const details = () => html`${alerts()} ${stores()} ${hosts()}`;
       return boardScreen.screen({ header, guidance, details });

@@ -5,17 +5,12 @@ import { checksSummary } from '../features/checks/checks';
 import type { App } from '../state/app';
 import { isWhiteboard } from '../state/layout';
 import type { RunView } from '../state/run-store';
+import { REPAIRS, repairsOff } from '../state/switches';
 import { type Origin, originOf } from '../state/whiteboard-origin';
 import { engineSwitch } from '../ui/engine-switch';
 import { quorumSettings } from '../ui/header';
 import { headerWith, shownPlace } from './header';
 import type { Parts } from './parts';
-
-const REPAIRS = {
-  read_repair: 'read repair',
-  hinted_handoff: 'handoff',
-  anti_entropy: 'anti-entropy',
-};
 
 /** Whether the stage has the place's own ring, which needs no name. */
 const isOwnRing = ({ ui }: App): boolean => ['whiteboard', 'shop'].includes(ui.place.subject.kind);
@@ -75,9 +70,10 @@ function classButton({ app: { ui }, modes }: Parts): TemplateResult | typeof not
 }
 
 /** Names the quorum type, and the settings that can cost data or prevent a recovery. */
-function modesOf({ snap, settings, versioning }: RunView): string[] {
-  const off = Object.entries(REPAIRS).filter(([name]) => !settings[name as keyof typeof REPAIRS]);
-  const repairs = off.length > 1 ? `${off.length} repairs` : off[0]?.[1];
+function modesOf(run: RunView): string[] {
+  const { snap, settings, versioning } = run;
+  const off = repairsOff(run).map((repair) => REPAIRS[repair].replace('hinted ', ''));
+  const repairs = off.length > 1 ? `${off.length} repairs` : off[0];
   const modes = [snap?.ring.quorum, versioning === 'last-write-wins' && 'last write wins'];
   if (settings.profile === 'production') modes.push('production');
   return [...modes, repairs && `${repairs} off`].flatMap((mode) => mode || []);

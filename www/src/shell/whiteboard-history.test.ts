@@ -5,10 +5,12 @@ import sample from '../../../tests/fixtures/stored-board.json';
 import { Rng } from '../../shared/rng.ts';
 import { attachBoard } from '../features/whiteboard/test-support';
 import { SimulatedHistory } from '../ports/simulated/history';
+import { addedSoFar } from '../state/added-keys';
 import { choicesOf } from '../state/board-value';
 import { LECTURE, LESSONS } from '../state/content/lessons';
 import { WHITEBOARD } from '../state/content/subject';
 import { toLesson } from '../state/place';
+import { TOKEN_CHOICES } from '../state/ring-port';
 import { runOf, writeRun } from '../state/share';
 import { copyBoard, keysOf, nameBoard, storedBoards } from '../state/stored-boards';
 import { clickOn } from '../state/ways';
@@ -120,6 +122,11 @@ function gesturesOf(tab, rng: Rng) {
     () => size && (() => board.setQuorum(name, size)),
     () => n && (() => board.setN(n)),
     () => () => engine.history.replay({ config: { ...app.run.source.config, quorum } }),
+    () => addedSoFar(engine) < 240 && (() => board.addKeys()),
+    () => addedSoFar(engine) > 0 && (() => board.sendReads(rng.pick([undefined, 'apple']))),
+    () => () =>
+      board.setTokens(rng.pick(TOKEN_CHOICES.filter((it) => it !== engine.history.tokens))),
+    () => act([{ switch: { anti_entropy: Boolean(app.run.snap.ring.switched_off) } }]),
     () => rng.below(4) === 0 && (() => board.startOver(3 + rng.below(4))),
   ];
 }

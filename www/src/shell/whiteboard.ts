@@ -12,7 +12,7 @@ import { BoardList, titleOf } from '../features/whiteboard/board-list';
 import { ringControls } from '../features/whiteboard/controls';
 import { differencesPanel } from '../features/whiteboard/differences';
 import { BoardFigure } from '../features/whiteboard/figure';
-import { insidePanel } from '../features/whiteboard/inside';
+import { lowerPanel } from '../features/whiteboard/inside';
 import { BoardScreen, styles } from '../features/whiteboard/screen';
 import { storesTable } from '../features/whiteboard/stores';
 import { simulatedPort } from '../ports/simulated/port';
@@ -55,7 +55,7 @@ export class SimulatedWhiteboard {
   /** The stored board that a new one offers to continue, and the place for which it was looked up. */
   #last: { asked: object; board?: StoredBoard } | undefined;
   #hasTimeline = false;
-  /** Whether the inspector, the checks and the loads are unfolded. */
+  /** Whether the inspector and the checks are unfolded. */
   #hasInspector = false;
   /** The step of a guide whose key its card has taken. */
   #step: unknown;
@@ -283,14 +283,14 @@ export class SimulatedWhiteboard {
       if (!this.#hasInspector) ui.select({});
       ui.changed();
     };
-    const details = () => html`<div class="board-inspector">${widgets.tools(['add', 'load'])}
+    const details = () => html`<div class="board-inspector">${widgets.tools(['add'])}
       ${guide.isLesson ? nothing : widgets.health({ isCompact: true })} ${widgets.inspector()}
       ${guide.isLesson ? nothing : checksBox(app)}</div>`;
     return html`${differencesPanel(board)} ${widgets.viewDetails()} ${isAsked || board.keys.length === 0 ? nothing : storesTable(board)}
-      ${isAsked || this.#hasInspector ? nothing : insidePanel(board)}
+      ${isAsked || this.#hasInspector ? nothing : lowerPanel(board)}
       <div class="board-tools board-fold">
         <button class="quiet" aria-expanded=${this.#hasInspector} @click=${toggle}
-          title="Details, Why?, the events, the checks and loads">Inspector<i class="caret"></i></button>
+          title="Details, Why?, the events and the checks">Inspector<i class="caret"></i></button>
         ${ui.isPhone ? nothing : this.#runTools()}</div>
       ${this.#hasInspector ? details() : nothing}`;
   }

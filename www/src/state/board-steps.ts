@@ -6,6 +6,7 @@
 import { type Command, ROUNDING_MS } from '../engine/actions';
 import { type BoardFile, type Choices, cardsOf, choicesIn } from './board-value';
 import type { ScenarioJson } from './content/scenarios';
+import type { TokenChoice } from './ring-port';
 import type { StoredAs } from './stored-boards';
 import type { UiState } from './ui-state';
 
@@ -14,6 +15,7 @@ export type Change =
   | { is: 'action'; actions: Command[] }
   | { is: 'quorum'; name: 'r' | 'w'; size: number }
   | { is: 'n'; n: number }
+  | { is: 'tokens'; choice: TokenChoice }
   | { is: 'settings' | 'start-over' | 'other' };
 
 export interface BoardValue {

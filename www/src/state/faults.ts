@@ -7,7 +7,7 @@ import type { Command } from '../engine/actions';
 import type { ActionKind, RunAction } from '../engine/types';
 
 type Repair = 'restart' | 'resume' | 'repair-disk' | 'reconnect' | 'heal';
-type Change = 'join' | 'leave' | 'workload' | 'shop' | 'traffic';
+type Change = 'join' | 'leave' | 'workload' | 'shop' | 'traffic' | 'switch';
 
 export type FaultKind = Exclude<ActionKind, Repair | Change>;
 
@@ -25,6 +25,7 @@ export interface NodeCondition extends Surroundings {
   /** Whether it is alone on one side of a partition. */
   isOneSide: boolean;
   isSlow?: boolean;
+  isSkewed?: boolean;
   /** Whether it is between two windows, so that its journal cannot be erased. */
   isMoving?: boolean;
   /** How long a kill lasts, if it ends by itself. */
@@ -204,6 +205,13 @@ export const FAULTS = {
   },
   skew: {
     ...SIMULATED,
+    begin: {
+      id: 'skew',
+      label: () => 'Set its clock back',
+      title: () => 'By one minute',
+      applies: ({ state, isSkewed }) => state === 'up' && !isSkewed,
+      commands: (nodes) => nodes.map((node) => ({ skew: { node, ms: -60_000 } })),
+    },
     caused: ['moved the clock of', 'moved the clocks of'],
     began: ['got a wrong clock', 'got wrong clocks'],
   },

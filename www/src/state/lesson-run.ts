@@ -1,6 +1,5 @@
 /** Adapts the stores to the interface through which a guide drives a run. */
 
-import { MEMBERS_MAX } from '../engine/protocol';
 import type { Stores } from './app';
 import type { Look } from './content/format';
 import { lessonIdOf } from './content/subject';
@@ -79,11 +78,6 @@ export function lessonRun(stores: Stores): Run {
     },
     refine(until) {
       if (playback.goal) playback.goal.until = until;
-    },
-    keyCounts() {
-      const { frame } = run;
-      const length = frame.nodes > MEMBERS_MAX ? 0 : frame.nodes;
-      return Array.from({ length }, (_, node) => frame.nodeKeys(node));
     },
     begin(isLesson) {
       if (isLesson) ui.emit('step');

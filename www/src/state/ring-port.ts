@@ -7,7 +7,14 @@
 import type { SentCounts } from '../../shared/links/traffic';
 import type { Command } from '../engine/actions';
 import type { ShownKey } from '../engine/protocol';
-import type { Heartbeat, OpKind, OpView } from '../engine/types';
+import type {
+  Batches,
+  ChangeReason,
+  Heartbeat,
+  OpKind,
+  OpView,
+  RangeRepair,
+} from '../engine/types';
 import type { Change, Direction } from './board-steps';
 import type { Exchange } from './detection';
 import type { Fault, NodeCondition } from './faults';
@@ -72,6 +79,8 @@ export interface RingClock {
 export interface RequestEnd {
   outcome: OpView['outcome'];
   values?: string[];
+  /** For many keys' writes or reads: how many have failed. */
+  failed?: number;
 }
 
 /** What has come out differently in a replay. A key has the values of its newest versions. */
@@ -81,6 +90,28 @@ export type Difference =
 
 export type HistoryReport =
   { is: Direction; change: Change } | { is: 'replay'; change: Change; differences: Difference[] };
+
+/** One token for each node, evenly spaced or at random, or so many at random. */
+export const TOKEN_CHOICES = ['even', 'random', 8, 64] as const;
+
+export type TokenChoice = (typeof TOKEN_CHOICES)[number];
+
+/** A node's replica of a key, or its hint for another node, has changed other than by a write. */
+export interface KeyChange {
+  key: string;
+  at_ms: number;
+  node: string;
+  hintFor?: string;
+  /** `earlier` if no node has reported why. */
+  reason: ChangeReason;
+  /** The node that has sent the record. */
+  peer?: string;
+  isRemoved: boolean;
+  /** Whether the node had lost its copy with its disk. */
+  isRefill: boolean;
+  /** What anti-entropy has sent of the key's range, if that is known. */
+  range?: RangeRepair;
+}
 
 /** Needs a run that can be replayed. */
 export interface RingHistory {
@@ -94,6 +125,10 @@ export interface RingHistory {
   setQuorum(name: 'r' | 'w', size: number): void;
   /** Replays the actions with another N. */
   setN(n: number): Promise<void>;
+  /** Absent if the ring has some other placement. */
+  readonly tokens: TokenChoice | undefined;
+  /** Replays the actions with other tokens. */
+  setTokens(choice: TokenChoice): Promise<void>;
   /** Opens a new board. The earlier one stays. */
   startOver(nodes: number): Promise<void>;
 }
@@ -113,6 +148,8 @@ export interface NodeHost {
 export interface Abilities {
   cutOneWay?: boolean;
   setTraffic?: boolean;
+  /** Whether it runs the command `reads`. */
+  countReads?: boolean;
   /** Whether a node can come back without the page's help. */
   returnUnaided?: boolean;
   /** Virtual time, which can stand still and has an end. */
@@ -187,6 +224,20 @@ export interface RingPort {
   replicasOf(key: string): Promise<string[]>;
   /** Resolves to the request's id once `requests` has it or, if it is direct, its outcome. */
   send(request: RingRequest): Promise<string>;
+
+  /** The latest changes of the watched keys' copies, oldest first. */
+  readonly copyChanges: readonly KeyChange[];
+  /** Goes back to the moment before a repair by anti-entropy, and opens the Merkle view. */
+  readonly showExchange?: (repair: KeyChange) => Promise<void>;
+
+  // ── many keys ───────────────────────────────────────────────────────────────────────────────
+
+  /** The progress of the commands `fill` and `reads`. */
+  readonly batches: Batches | undefined;
+  /** Whether the ring has so many keys that they are drawn as dots and bars. */
+  readonly hasManyKeys: boolean;
+  /** Returns how many keys a node stores, including deleted ones, or nothing if it has not said. */
+  keysStoredOn(node: string): number | undefined;
 
   // ── nodes ───────────────────────────────────────────────────────────────────────────────────
 

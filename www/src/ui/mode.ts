@@ -60,7 +60,7 @@ export interface Overlay extends KeyHandler {
   screen(widgets: Widgets): Screen;
 }
 
-export type Tool = 'add' | 'cut' | 'load' | 'heal' | 'legend';
+export type Tool = 'add' | 'cut' | 'heal' | 'legend';
 
 /** The parts of the shell and of other features that a mode can place. */
 export interface Widgets {

@@ -10,6 +10,7 @@ mod overload;
 mod reconnections;
 mod rush;
 mod settings;
+mod switches;
 
 use serde_json::{Value, json};
 
@@ -40,6 +41,7 @@ pub fn json(profile: Profile, seed: u64) -> String {
     }
     if let Some(script) = scenario["script"].as_array_mut() {
         add_reconnections(seed, script);
+        switches::add_switches(seed, script);
         if profile == Profile::Production {
             hosts::add_host_inputs(seed, script);
         }
@@ -47,7 +49,7 @@ pub fn json(profile: Profile, seed: u64) -> String {
     scenario.to_string()
 }
 
-/// Returns the scenario of a seed, without load shedding and reconnections.
+/// Returns the scenario of a seed, without load shedding, reconnections and switches.
 fn text(seed: u64) -> String {
     text_with(seed, &classes(seed))
 }

@@ -194,7 +194,7 @@ impl Subject<'_, '_> {
         let mut stored =
             world.participants().flat_map(|it| world.machine(it).disk.hints_of(self.key));
         let sent = self.assessor.in_flight(self.key).iter();
-        world.setup.config.hinted_handoff
+        world.repairs().hinted_handoff
             && (stored.any(brings)
                 || sent.filter_map(|it| Some((it.hint_for?, it.record))).any(brings))
     }
@@ -233,10 +233,10 @@ impl Subject<'_, '_> {
     /// Returns why a running replica will not receive a write that a running node stores.
     fn obstacle(&self, replica: NodeId, write: &Version) -> Option<Obstacle> {
         let world = self.assessor.world;
-        let (config, ring) = (&world.setup.config, world.ring());
+        let (repairs, ring) = (world.repairs(), world.ring());
         let partition = ring.partition_of(self.key.position());
-        let compares = config.anti_entropy || world.view(replica)?.is_refilling();
-        if compares && config.hinted_handoff
+        let compares = repairs.anti_entropy || world.view(replica)?.is_restoring_disk();
+        if compares && repairs.hinted_handoff
             || ring.homes(partition) != ring.targets(partition)
             || self.stores(replica, write, false)
             || self.receives(replica, write, false)
@@ -260,7 +260,7 @@ impl Subject<'_, '_> {
                     has_write && (target == replica || !ring.is_home(partition, target));
             }
         }
-        match (is_on_replica, config.hinted_handoff) {
+        match (is_on_replica, repairs.hinted_handoff) {
             (false, _) if !is_hinted => None,
             (_, true) if is_hinted_for_it => None,
             (true, _) if compares => None,

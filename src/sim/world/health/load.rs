@@ -6,6 +6,7 @@ use crate::api::health::RingHealth;
 use crate::api::outcomes::RequestOutcome;
 use crate::base::id::NodeId;
 use crate::base::time::{Instant, Span};
+use crate::incidents::rebalancing;
 use crate::outcomes::tally::Finished;
 use crate::sim::world::World;
 
@@ -161,21 +162,9 @@ impl Monitor {
     }
 
     fn rebalancing(&self, world: &World) -> Option<Rebalancing> {
-        let (before, ring) = (self.before_rebalancing.as_ref()?.ring(), world.ring());
-        if !before.is_known() || !ring.is_known() {
-            return None;
-        }
-        let moved_earlier = self.moved_earlier.unwrap_or(0);
-        let mut counts = Rebalancing { moved_earlier, ..Rebalancing::default() };
-        for position in world.tracked_keys().map(|key| key.position()) {
-            let (old, partition) = (before.partition_of(position), ring.partition_of(position));
-            for &node in ring.targets(partition) {
-                let has_arrived = ring.is_home(partition, node);
-                counts.replicas += 1;
-                counts.moved += u32::from(has_arrived && !before.is_home(old, node));
-                counts.waiting += u32::from(!has_arrived);
-            }
-        }
-        Some(counts)
+        let positions = &mut world.tracked_keys().map(|key| key.position());
+        let counts =
+            rebalancing::between(self.before_rebalancing.as_ref()?, world.truth(), positions);
+        Some(Rebalancing { moved_earlier: self.moved_earlier.unwrap_or(0), ..counts? })
     }
 }

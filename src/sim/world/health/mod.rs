@@ -8,6 +8,7 @@
 //! command. A query works on a copy, so it cannot change the history.
 
 mod census;
+mod copy_changes;
 mod cut_sides;
 mod findings;
 mod gossip_tap;
@@ -49,6 +50,7 @@ use crate::sim::verbs::Command;
 use crate::sim::world::World;
 use census::Census;
 pub(super) use census::Mechanism;
+use copy_changes::CopyChanges;
 pub(super) use gossip_tap::GossipTap;
 use history::History;
 pub(crate) use history::Series;
@@ -81,6 +83,8 @@ pub(super) struct Monitor {
     before_rebalancing: Option<Rc<View>>,
     /// What the incident's earlier rebalancings have moved. Absent before its first join or removal.
     moved_earlier: Option<u32>,
+    /// Present once a key is followed.
+    copy_changes: Option<Rc<CopyChanges>>,
     /// Present only in a replay.
     pub tap: Option<Tap>,
 }
@@ -125,6 +129,7 @@ impl Monitor {
             news: news::NewsTable::default(),
             before_rebalancing: None,
             moved_earlier: None,
+            copy_changes: None,
             tap: None,
         }
     }
@@ -133,7 +138,7 @@ impl Monitor {
     #[inline(never)]
     pub(super) fn on_input(&mut self, node: NodeId, input: &Input, out: &mut Outbox) -> Mechanism {
         let mechanism = Mechanism::of(input);
-        out.is_watched = self.tap.is_some();
+        out.is_watched = self.tap.is_some() || self.copy_changes.is_some();
         if let Some(tap) = &mut self.tap {
             tap.on_input(node, input);
         }
@@ -152,8 +157,12 @@ impl Monitor {
     ) {
         if let Some(tap) = &mut self.tap {
             tap.on_output(node, at, out, view);
+        }
+        if let Some(changes) = &mut self.copy_changes {
+            out.notices.iter().for_each(|it| CopyChanges::on_notice(changes, (node, at), it, view));
+        }
+        if std::mem::take(&mut out.is_watched) {
             out.drop_details();
-            out.is_watched = false;
         }
         out.writes.iter().for_each(|write| self.on_write(write, Some((node, by))));
         self.news.tracker(node).on_output(out);

@@ -48,13 +48,13 @@ impl World {
         let can_deliver = |holder| {
             self.hint_store(holder).targets().any(|(target, _)| self.are_in_touch(holder, target))
         };
-        self.setup.config.hinted_handoff && self.participants().any(can_deliver)
+        self.repairs().hinted_handoff && self.participants().any(can_deliver)
     }
 
     /// Returns whether anti-entropy can give a running replica a key that no hint will bring.
     fn can_copy_keys(&self, census: &Census) -> bool {
         let mut short = census.impaired.notable().filter(|(_, health)| health.need == Need::Copy);
-        self.setup.config.anti_entropy
+        self.repairs().anti_entropy
             && short.any(|(key, health)| {
                 let replicas = self.replicas_of(key).iter();
                 let mut sources = replicas.filter(|node| !health.lacking.contains(node));

@@ -8,7 +8,6 @@ use crate::base::id::NodeId;
 use crate::base::rng::Probability;
 use crate::base::time::Instant;
 use crate::data::store::HintStore;
-use crate::protocol::config::ReadRepair;
 use crate::protocol::profile::Rule;
 use crate::sim::disk::Health;
 use crate::sim::network::Cut;
@@ -49,7 +48,7 @@ impl World {
         }
 
         // Hints that are never delivered do not count once every key is replicated.
-        let has_hints = hints > 0 && config.hinted_handoff;
+        let has_hints = hints > 0 && self.repairs().hinted_handoff;
         let has_work = totals.lacking > 0 || is_leaving || has_hints || ring.is_moving();
         if !has_work {
             outstanding.refused.clear();
@@ -134,7 +133,7 @@ impl World {
 
     /// Returns whether read repair is enabled, and a running workload reads the key.
     fn is_repaired_by_reads(&self, key: &Key, at: Instant) -> bool {
-        self.setup.config.read_repair != ReadRepair::Off
+        self.repairs().read_repair
             && self.loads.all.iter().enumerate().any(|(index, load)| {
                 let reads = load.plan.is_cart || load.plan.reads != Probability::NEVER;
                 reads && !load.is_over(at) && !self.is_stopped(index) && load.keys.contains(key)

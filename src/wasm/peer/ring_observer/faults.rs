@@ -2,6 +2,7 @@
 
 mod health;
 mod losses;
+mod moves;
 mod outcomes;
 
 use wasm_bindgen::prelude::*;
@@ -20,6 +21,7 @@ pub(super) struct State {
     checked: Option<Checked>,
     recovery: health::Recovery,
     writes: losses::Writes,
+    moves: moves::Moves,
     shop: outcomes::Shop,
 }
 

@@ -104,8 +104,8 @@ class Charts implements View {
     if (this.#isLoading) return 'Loading the previous run…';
     // A lesson brings its clients itself, once its reader has made a guess.
     if (this.#app.guide.isLesson) return 'The clients have not started yet.';
-    return `No load has run yet. A load is many clients that read and write at once. Start one
-      with “Load…”, or open a scenario that has one.`;
+    return `No load has run yet. A load is many clients that read and write at once. On the
+      whiteboard, add keys and send reads, or open a scenario that has one.`;
   }
 
   /** One scale for reads and writes, and for both runs. */

@@ -1,7 +1,9 @@
 /** The ring in the figure of lesson 1. */
 
 import { html, nothing, type SVGTemplateResult, svg, type TemplateResult } from 'lit';
+import { drawMarks } from '../../ui/marks';
 import { arc, polar, pt, turnOf } from '../../ui/ring/geometry';
+import { type Dot, drawDots, placeDots } from '../../ui/ring/key-dots';
 import { tintOf } from '../../ui/tint';
 import { DEGREES, type Hashing, NEWCOMER, NODES } from './hashing-trial';
 import { nameOf } from './parts';
@@ -13,8 +15,9 @@ const DISC = 13;
 const DISC_TURNS = 0.036;
 /** A shorter arrow would lie under the key's mark. */
 const ARROW_TURNS = 0.018;
-/** Keys stand outside the ring in three rows, so that neighbours stay apart. */
-const keyRadius = (index: number): number => RADIUS + DISC + 5 + (index % 3) * 5.5;
+/** Half the width of a key's mark. */
+const DOT = 2.7;
+const KEY_RADII = [0, 1, 2, 3, 4].map((row) => RADIUS + DISC + 5 + row * DOT);
 
 const disc = (node: number, turn: number, radius = RADIUS): SVGTemplateResult =>
   svg`<g class="token ${tintOf(node)} ${node === NODES ? 'new' : ''}"
@@ -51,12 +54,16 @@ const scale = (): SVGTemplateResult[] =>
     return svg`<text class="scale" x=${x} y=${y + 4}>${text}</text>`;
   });
 
-const keyDots = ({ keys }: Hashing): SVGTemplateResult[] =>
-  keys.map(({ angle, ring: [before, after] }, i) => {
-    const { x, y } = polar(angle, keyRadius(i));
-    return svg`<circle class="dot ${tintOf(after)} ${before === after ? '' : 'moved'}"
-      cx=${x} cy=${y} r=${before === after ? 2 : 3.2} />`;
-  });
+/** A key that moves has a circle around its dot. */
+function keyDots({ keys }: Hashing): SVGTemplateResult[] {
+  const angles = keys.map(({ angle }) => angle);
+  const places = placeDots(angles, KEY_RADII, 1.7 * DOT);
+  const dots = places.map(
+    (at, i): Dot => ({ at, mark: 'whole', tint: tintOf(keys[i]?.ring[1] ?? 0) }),
+  );
+  const moved = places.filter((_, i) => keys[i]?.ring[0] !== keys[i]?.ring[1]);
+  return [...drawDots(dots, DOT), drawMarks('selected', moved, 2.5 * DOT)];
+}
 
 const waitingNode = (): SVGTemplateResult =>
   svg`${disc(NODES, 0, 12)}<text class="scale" y="22">Place ${NEWCOMER}</text>

@@ -5,6 +5,7 @@ import { live } from 'lit/directives/live.js';
 import * as z from 'zod/mini';
 import { CART } from '../../state/content/scenarios';
 import { count, figure } from '../../state/text';
+import { barIcon } from '../../ui/bars';
 import { markIcon } from '../../ui/marks';
 import { tintOf } from '../../ui/tint';
 import { type Figure, type Scene, viewOf } from './figure';
@@ -109,11 +110,8 @@ const spreadOf = (shares: readonly number[]): string =>
 const TOKENS: Part = {
   panel: ({ shares }) => html`<div class="shares"><h2>Share of the ring</h2>
     <ul .style=${`--fair:${100 / NODES / BAR_MAX}%`}>${shares.map(
-      (
-        share,
-        node,
-      ) => html`<li>${tag(nameOf(node))}<b>${percent(share)}</b> <span><i class=${tintOf(node)}
-        .style=${`width:${Math.min(1, share / BAR_MAX) * 100}%`}></i></span></li>`,
+      (share, node) => html`<li>${tag(nameOf(node))}<b>${percent(share)}</b> <span
+        >${barIcon({ share: Math.min(1, share / BAR_MAX), tint: tintOf(node) })}</span></li>`,
     )}</ul><small>Dashed: an equal share</small></div>`,
   caption({ shares, ranges }) {
     return html`<b>The largest share is ${spreadOf(shares)} times the smallest.</b>

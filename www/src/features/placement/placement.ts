@@ -4,8 +4,9 @@ import { html, nothing, type TemplateResult } from 'lit';
 import type { NodeMoves, PlacementComparison } from '../../engine/types';
 import type { App } from '../../state/app';
 import { count, figure } from '../../state/text';
+import { type Bar, barIcon } from '../../ui/bars';
 import { nodeTag } from '../../ui/node-tag';
-import { SMALL_RING } from '../../ui/tint';
+import { SMALL_RING, tintOf } from '../../ui/tint';
 import type { MakeView } from '../../ui/view';
 import styles from './placement.css?inline';
 
@@ -33,10 +34,12 @@ function destinations(rows: readonly NodeMoves[]): string {
 /** `longest` is the most keys on any node under either scheme, so that the bars compare. */
 function scheme({ run }: Deps, { name, rows, expected }: Scheme, longest: number) {
   const [keys, moved] = [sum(rows, (row) => row.keys), sum(rows, movedOf)];
-  const width = (part: number) => `width:${(part / longest) * 100}%`;
-  const bar = (row: NodeMoves) => html`<li>${nodeTag(run, row.node)}
-    <span class="track" aria-hidden="true"><i class="moving" .style=${width(movedOf(row))}></i
-      ><i .style=${width(row.keys - movedOf(row))}></i></span>
+  const barOf = (row: NodeMoves): Bar => ({
+    share: (row.keys - movedOf(row)) / longest,
+    former: row.keys / longest,
+    tint: tintOf(row.node),
+  });
+  const bar = (row: NodeMoves) => html`<li>${nodeTag(run, row.node)} ${barIcon(barOf(row))}
     <small>${movedOf(row)}<span class="unseen"> keys move out</span> of ${row.keys}</small></li>`;
   return html`<section><h3>${name}</h3>
     <p class="result"><b>${Math.round((moved / keys) * 100)}%</b>
@@ -54,7 +57,7 @@ function comparison(app: Deps, { modulo, consistent, is_sample }: PlacementCompa
   ];
   return html`<h2>From ${count(nodes, 'node')} to ${nodes + 1}: which keys change owner?</h2>
     <div class="schemes">${schemes.map((one) => scheme(app, one, longest))}</div>
-    <p class="key"><i class="moving"></i> moves <i></i> stays
+    <p class="key">${barIcon({ share: 1 })} stays ${barIcon({ share: 0, former: 1 })} moves
       <span>${is_sample ? 'Sample keys' : 'This run’s keys'}, hashed with MD5${
         nodes > SMALL_RING ? `; the first ${SMALL_RING} nodes are drawn` : nothing
       }</span></p>`;

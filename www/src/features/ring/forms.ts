@@ -3,10 +3,8 @@
 import type { App } from '../../state/app';
 import { Cutter } from './cutter';
 import { Joiner } from './joiner';
-import { Loader } from './loader';
 
 export const createForms = (app: Pick<App, 'run' | 'ui' | 'session' | 'actions'>) => ({
   add: new Joiner(app),
   cut: new Cutter(app),
-  load: new Loader(app),
 });

@@ -8,10 +8,10 @@ import { legend } from './legend';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'actions'>;
 
-const LABELS = { add: 'Add a node…', cut: 'Partition…', load: 'Load…' };
+const LABELS = { add: 'Add a node…', cut: 'Partition…' };
 type Form = keyof typeof LABELS;
 
-export const RING_TOOLS: readonly Tool[] = ['add', 'cut', 'load', 'heal'];
+export const RING_TOOLS: readonly Tool[] = ['add', 'cut', 'heal'];
 
 export class Tools {
   #forms: Partial<ReturnType<typeof createForms>> = {};

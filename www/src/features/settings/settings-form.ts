@@ -15,6 +15,7 @@ import { count, errorText } from '../../state/text';
 import { sign } from '../../ui/sign';
 import { type Draft, type Field, FOLDED_GROUPS, GROUPS, type Path } from './fields';
 import { type Config, draftOf, edited, type Refusal, refusalOf, scenarioOf } from './settings';
+import { repairSwitches } from './switches';
 
 type OnCompare = (current: Config, changed: Config) => void;
 
@@ -58,7 +59,7 @@ export class SettingsForm {
       <button type="button" class="btn" @click=${() => this.#app.ui.guard(this.#reseed())}
         >New seed</button></p>`;
     return html`<form novalidate @submit=${this.#submit}>
-      ${this.#groups(GROUPS)}
+      ${this.#history ? repairSwitches(simulatedPort(this.#app)) : nothing} ${this.#groups(GROUPS)}
       <details class="set-fold"><summary class="quiet">Queues and disks<i class="caret"></i></summary>
         ${this.#groups(FOLDED_GROUPS)}</details>
       ${this.#addsDesign ? nothing : seed}

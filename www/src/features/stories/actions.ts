@@ -14,6 +14,7 @@ const HARMLESS = [
   'heal',
   'workload',
   'shop',
+  'switch',
 ] as const;
 
 export type CauseKind = Exclude<ActionKind, (typeof HARMLESS)[number]>;

@@ -1,15 +1,13 @@
 /** Says what a version of a cart has changed, for a lesson's cards. */
 
+import { itemsOf as itemsIn, returnedIn, without } from '../../state/items';
 import { valueText } from '../../state/text';
 import type { Card } from './stored';
 
-const itemsOf = ({ version: [{ value }] }: Card): string[] => valueText(value).split(', ');
+const itemsOf = ({ version: [{ value }] }: Card): string[] => itemsIn(valueText(value));
 
 const parentsOf = (card: Card, all: readonly Card[]): Card[] =>
   card.covers.flatMap((index) => all[index] ?? []);
-
-const without = (items: readonly string[], others: readonly string[]): string[] =>
-  items.filter((item) => !others.includes(item));
 
 /** Returns such as `+ tea` and `− eggs`; nothing for a merge, or if no item of its parent is left. */
 export function changesOf(card: Card, all: readonly Card[]): string[] {
@@ -28,8 +26,9 @@ export function changesOf(card: Card, all: readonly Card[]): string[] {
 /** Returns the items of a merge that one of the merged siblings had removed. */
 export function resurfacedIn(card: Card, all: readonly Card[]): string[] {
   const siblings = parentsOf(card, all);
-  const removed = siblings.flatMap((sibling) =>
-    without(parentsOf(sibling, all).flatMap(itemsOf), itemsOf(sibling)),
-  );
-  return siblings.length > 1 ? itemsOf(card).filter((item) => removed.includes(item)) : [];
+  const returned = siblings.flatMap((sibling) => {
+    const before = parentsOf(sibling, all).flatMap(itemsOf);
+    return returnedIn(itemsOf(card), { before, after: itemsOf(sibling) });
+  });
+  return siblings.length > 1 ? [...new Set(returned)] : [];
 }

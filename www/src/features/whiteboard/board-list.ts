@@ -59,7 +59,7 @@ export class BoardList {
       @close=${this.#close} @keydown=${(event: Event) => event.stopPropagation()}>
       <form method="dialog"><h2 id="board-list">Boards</h2><button class="btn">Close</button></form>
       ${this.#error ? html`<p role="alert">${this.#error}</p>` : nothing}
-      ${boards.length > 0 ? html`<ul>${repeat(boards, ({ id }) => id, this.#row)}</ul>` : empty}</dialog>`;
+      ${boards.length > 0 ? repeat(boards, ({ id }) => id, this.#row) : empty}</dialog>`;
   }
 
   #row = (board: StoredBoard): TemplateResult => {
@@ -82,13 +82,13 @@ export class BoardList {
       this.page.onDelete();
     };
     const state = id === this.page.openId() ? ', open now' : '';
-    return html`<li role="group" aria-label=${titleOf(board)}>
+    return html`<section role="group" aria-label=${titleOf(board)}>
       <input aria-label="Name" placeholder="Name this board" maxlength=${NAME_MAX} .value=${name} @change=${rename} />
       <p><b translate="no">${keysText(board)}</b>
         <span class="board-about-stored">${count(file.board.gestures?.length ?? 0, 'action')}, ${DATE.format(changedAt)}${state}</span></p>
       <div><button class="go" @click=${open}>Open</button>
         <button class="btn" @click=${() => this.#change(() => copyBoard(id))}>Copy</button>
-        <button class="btn" data-once @click=${remove}>${this.#doomed === id ? 'Delete for good' : 'Delete'}</button></div></li>`;
+        <button class="btn" data-once @click=${remove}>${this.#doomed === id ? 'Delete for good' : 'Delete'}</button></div></section>`;
   };
 
   #change(work: () => void): void {

@@ -4,10 +4,12 @@ import type { Command } from '../../engine/actions';
 import { lastsAt } from '../../engine/actions';
 import { membersIn, runningIn } from '../../engine/members';
 import type { RunAction } from '../../engine/types';
-import { placementOf } from '../../narrator/latest-action';
+import { storedSpreadOf } from '../../narrator/data';
+import { latestActionOf, placementOf } from '../../narrator/latest-action';
 import { narrate } from '../../narrator/narrator';
 import { boardSentenceOf } from '../../narrator/sentences';
-import type { Statement } from '../../narrator/statements';
+import type { Moves, Statement } from '../../narrator/statements';
+import { ADDED_MAX, addedSoFar, fillAfter, readsOf } from '../../state/added-keys';
 import type { Direction } from '../../state/board-steps';
 import { type Choices, choicesOf, pauseOf } from '../../state/board-value';
 import { CART } from '../../state/content/scenarios';
@@ -15,13 +17,22 @@ import { faultOf, HEAL } from '../../state/faults';
 import { CommandQueue } from '../../state/guide/queue';
 import { listOf } from '../../state/name-lists';
 import type { Remedy } from '../../state/remedies';
-import type { Difference, HistoryReport, RingPort, RingRequest } from '../../state/ring-port';
+import type {
+  Difference,
+  HistoryReport,
+  KeyChange,
+  RingPort,
+  RingRequest,
+  TokenChoice,
+} from '../../state/ring-port';
+import { figure } from '../../state/text';
 import type { BoardHooks } from '../../ui/board-view';
 import type { CardBoard, Draft } from '../../ui/key-form/key-client';
 import { KeyForm } from '../../ui/key-form/key-form';
 import { freeName } from '../../ui/names';
 import { SMALL_RING } from '../../ui/tint';
-import { historySentence, quorumSentence } from './notes';
+import { SentenceLog, type Told } from './log';
+import { exchangeSentence, historySentence, quorumSentence } from './notes';
 
 export const CLIENTS = ['Ann', 'Bob'] as const;
 
@@ -33,10 +44,20 @@ export const KEYS_MAX = 8;
 
 const FIRST_VALUES: Record<Client, string> = { Ann: 'milk', Bob: 'jam', '': 'milk' };
 
+interface Note {
+  text(): string | undefined;
+  /** The latest action when it was made. */
+  after: string;
+  choices: Choices;
+  /** The latest request's outcome at that time, if a later outcome ends the note too. */
+  outcome?: string;
+}
+
 export class Board {
   readonly #queue = new CommandQueue();
+  readonly #log: SentenceLog;
   /** Tells of a change that is no action of the run, until the next action. */
-  #note: { text(): string | undefined; after: string; choices: Choices } | undefined;
+  #note: Note | undefined;
 
   readonly #cards = new WeakMap<Draft, KeyForm>();
   /** The newest request that `update` has seen, and the choices of that place. */
@@ -52,7 +73,9 @@ export class Board {
   constructor(
     readonly ring: RingPort,
     readonly hooks: BoardHooks = {},
-  ) {}
+  ) {
+    this.#log = new SentenceLog(ring);
+  }
 
   get #choices(): Choices {
     return choicesOf(this.ring.ui);
@@ -71,6 +94,7 @@ export class Board {
     const [newest] = ring.receipts;
     const before = this.#seen;
     this.#seen = { id: newest?.id, choices: this.#choices };
+    if (before.choices !== this.#choices) this.#log.clear();
     const isNew = newest && newest.id !== before.id && before.choices === this.#choices;
     // Selecting would close an explanation whose events the visitor is following.
     const isRestored = this.#report !== undefined && this.note !== undefined;
@@ -80,6 +104,7 @@ export class Board {
       this.showKey(newest?.key ?? CART);
     ring.watch(this.keys);
     if (this.#awaitsMoves) this.#showMovedKey();
+    this.#log.update();
   }
 
   #takeReport(): void {
@@ -89,7 +114,13 @@ export class Board {
     this.#report = report;
     this.listsDifferences = false;
     if (!report) return;
-    this.#tell(historySentence(run, report));
+    // The actions may have come out differently.
+    if (report.change.is !== 'action' && report.change.is !== 'quorum') this.#log.clear();
+    // A replay's sentence already counts the outcome of a request that is still pending.
+    this.#tell(
+      () => historySentence(run, report, storedSpreadOf(this.ring)),
+      report.is === 'replay',
+    );
     if (ui.selection.tab === 'node' && !run.nodeName(ui.selection.node)) this.openNode(-1);
   }
 
@@ -175,11 +206,28 @@ export class Board {
     return narrate(this.ring).statement;
   }
 
+  /** Whether the ring has dots, and the table bars. */
+  get showsData(): boolean {
+    return this.ring.hasManyKeys && !pauseOf(this.ring)?.hidesKeys;
+  }
+
+  /** The replicas that the latest action moves, if it is a join or a removal among many keys. */
+  get moves(): Moves | undefined {
+    const statement = this.showsData ? latestActionOf(this.ring) : undefined;
+    return statement?.is === 'join' || statement?.is === 'leave' ? statement.all : undefined;
+  }
+
+  /** The latest sentences, newest first. */
+  get happened(): Told[] {
+    return pauseOf(this.ring)?.hidesKeys ? [] : this.#log.all;
+  }
+
   /** Tells of the latest change, if that was no action of the run. */
   get note(): string | undefined {
     const note = this.#note;
     const isLatest = note?.after === this.#latestAction && note.choices === this.#choices;
-    return isLatest ? note.text() : undefined;
+    const outcome = this.ring.receipts[0]?.outcome;
+    return isLatest && (note.outcome ?? outcome) === outcome ? note.text() : undefined;
   }
 
   /** The caption, with its nodes marked. */
@@ -210,14 +258,20 @@ export class Board {
   }
 
   get #latestAction(): string {
-    const { receipts, run } = this.ring;
-    return `${receipts.length} ${receipts[0]?.id} ${receipts[0]?.outcome} ${run.actions.length}`;
+    const { receipts, run, batches } = this.ring;
+    return `${receipts.length} ${receipts[0]?.id} ${run.actions.length} ${batches?.fills.length} ${batches?.reads?.began_ms}`;
   }
 
   // ── what the controls do ────────────────────────────────────────────────────────────────────
 
   showKey(key: string): void {
     this.ring.ui.select({ key, tab: 'key' });
+  }
+
+  /** Names a dot's key, and puts it into Ann's card. */
+  takeKey(key: string): void {
+    this.card(CLIENTS[0]).edit({ key });
+    this.previewKey(key);
   }
 
   /** Shows a key that is being typed, and says where it belongs. A request under way keeps the picture. */
@@ -276,6 +330,37 @@ export class Board {
     });
   }
 
+  addKeys(): Promise<void> {
+    return this.#perform(async () => {
+      await this.ring.untilStarted?.();
+      const last = addedSoFar(this.ring);
+      if (last >= ADDED_MAX)
+        throw new Error(`The whiteboard has room for ${figure(ADDED_MAX)} added keys.`);
+      this.hooks.onRequest?.();
+      await this.ring.act([fillAfter(last)]);
+    });
+  }
+
+  /** With `hot`, half of the reads are for that key. */
+  sendReads(hot?: string): Promise<void> {
+    return this.#perform(() => this.ring.act([readsOf(addedSoFar(this.ring), hot)]));
+  }
+
+  setTokens(choice: TokenChoice): Promise<void> {
+    const { history } = this.ring;
+    return this.#perform(async () =>
+      history?.tokens === choice ? undefined : history?.setTokens(choice),
+    );
+  }
+
+  showExchange(repair: KeyChange): Promise<void> {
+    const { run } = this.ring;
+    return this.#perform(async () => {
+      await this.ring.showExchange?.(repair);
+      this.#tell(() => (run.frame.now < repair.at_ms ? exchangeSentence(run, repair) : undefined));
+    });
+  }
+
   go(direction: Direction): Promise<void> {
     return this.#perform(async () => this.ring.history?.go(direction));
   }
@@ -294,9 +379,10 @@ export class Board {
     this.ring.ui.changed();
   }
 
-  #tell(sentence: string | (() => string | undefined)): void {
+  #tell(sentence: string | (() => string | undefined), outlastsRequest = false): void {
     const text = typeof sentence === 'string' ? () => sentence : sentence;
-    this.#note = { text, after: this.#latestAction, choices: this.#choices };
+    const outcome = outlastsRequest ? undefined : this.ring.receipts[0]?.outcome;
+    this.#note = { text, after: this.#latestAction, choices: this.#choices, outcome };
     this.ring.ui.changed();
   }
 

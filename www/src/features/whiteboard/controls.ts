@@ -10,6 +10,7 @@ import { gossipSwitch } from '../../ui/gossip-switch';
 import { withDiscs } from '../../ui/node-tag';
 import { SMALL_RING } from '../../ui/tint';
 import type { Board } from './board';
+import { exchangeButtons } from './data-controls';
 
 /** With more replicas, the buttons for R and W would not fit. */
 const N_MAX = 6;
@@ -181,7 +182,8 @@ export function footer(
     <p class="board-caption" data-announce data-testid="caption"
       ><span>${withDiscs(run, tied(guidance?.caption ?? board.sentence))}</span></p>
     <div class="board-time" role="group" aria-label="Time">
-      <p class="board-pace">${offer} ${board.differences.length > 0 ? differences : nothing}<span>${paceText(clock)}</span>
+      <p class="board-pace">${offer} ${board.differences.length > 0 ? differences : nothing}
+        ${board.note ? nothing : exchangeButtons(board, board.statement)}<span>${paceText(clock)}</span>
         ${(clock.pace.is === 'sped-up' || guidance?.offersSkip) && clock.skip ? skip : nothing}</p>
       <div class="board-row">${guidance?.beside}
         ${remedy ? html`<button class=${guidance ? 'btn' : 'go'} @click=${leaving(() => board.act(remedy.commands))}>${remedy.label}</button>` : nothing}

@@ -1,24 +1,29 @@
-/** The whiteboard's ring: the first minute's, with all keys named, gossip, and each node's suspicions. */
+/** The whiteboard's ring: the first minute's, with the keys named or as dots, gossip, and each node's suspicions. */
 
-import { nothing, svg } from 'lit';
+import { html, nothing, svg, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import { isBackground, isRestoring, LOST_KIND } from '../../engine/frame';
+import { FIRST_LOAD_OP, isBackground, isRestoring, LOST_KIND } from '../../engine/frame';
 import { pauseOf } from '../../state/board-value';
 import { EXCHANGE_MS } from '../../state/detection';
 import { showsGossip } from '../../state/gossip-switch';
 import type { RingExchange } from '../../state/ring-port';
 import { reused } from '../../state/same';
+import { REPAIRS, repairsOff } from '../../state/switches';
 import { GLYPHS } from '../../ui/glyphs';
 import { stateWord } from '../../ui/names';
 import { drawEdge } from '../../ui/ring/activity';
 import type { Labelling } from '../../ui/ring/annotations';
 import { type DetectionLayer, drawBadge } from '../../ui/ring/detection';
 import { RingFigure } from '../../ui/ring/figure';
-import type { Geometry } from '../../ui/ring/geometry';
+import { type Geometry, type Point, reach } from '../../ui/ring/geometry';
+import { Marks } from '../../ui/ring/marks';
 import { nodeActions } from '../../ui/ring/node-actions';
 import type { Scene } from '../../ui/ring/scene';
 import type { LiveGeometry } from '../../ui/ring/sockets';
+import type { Transfers } from '../../ui/ring/transfers';
+import { tintOf } from '../../ui/tint';
 import type { Board } from './board';
+import { drawTravellers, ownerAt, transfersOfBoard } from './data-layer';
 import { boardGeometry } from './geometry';
 import { keyLabels } from './key-labels';
 import { drawKeyNames } from './key-names';
@@ -35,6 +40,8 @@ export class BoardFigure extends RingFigure {
   /** By exchange, as it was when first drawn. A later restart does not deliver it. */
   #isLost = new Map<RingExchange['id'], boolean>();
   #arranged: LiveGeometry | undefined;
+  readonly #dots = new Marks();
+  #transfers: Transfers | null = null;
 
   constructor(
     private readonly board: Board,
@@ -77,7 +84,38 @@ export class BoardFigure extends RingFigure {
     const { rate, pace } = this.board.ring.clock;
     // Where a message goes could answer a lesson's question.
     const hidden = pauseOf(this.board.ring)?.hidesKeys ? [LOST_KIND, ...GLYPHS.keys()] : HIDDEN;
-    return { rate, playing: pace.is !== 'paused', hidden };
+    return { rate, playing: pace.is !== 'paused', hidden, faintFrom: FIRST_LOAD_OP };
+  }
+
+  protected override transfers(): Transfers | null {
+    this.#transfers = this.board.showsData ? transfersOfBoard(this.board) : null;
+    return this.#transfers;
+  }
+
+  /** The dots come last, because they give way to everything else. */
+  protected override extras(g: Geometry): unknown {
+    const { health, ring } = this.board.ring.run.snap ?? {};
+    if (!this.board.showsData || !health || !ring) return nothing;
+    const tintAt = (angle: number): string => tintOf(ownerAt(ring, angle), g.tints);
+    return [
+      this.#dots.draw(g, health, { cards: this.taken, tintAt }),
+      this.#transfers ? drawTravellers(g, this.#transfers) : nothing,
+    ];
+  }
+
+  protected override chooseMark(at: Point): boolean {
+    const key =
+      this.board.showsData && this.#dots.keyAt(at, reach(this.geometry(), this.coarse.matches));
+    if (key) this.board.takeKey(key);
+    return Boolean(key);
+  }
+
+  /** A wide screen says in its header what is switched off. */
+  protected override layers(): TemplateResult {
+    const { run, ui, history } = this.board.ring;
+    const off = history && ui.isPhone ? repairsOff(run).map((repair) => REPAIRS[repair]) : [];
+    const note = html`<p class="board-off">Off: ${off.join(', ')}</p>`;
+    return html`${super.layers()} ${off.length > 0 ? note : nothing}`;
   }
 
   protected override choose(thing: SVGGElement): void {

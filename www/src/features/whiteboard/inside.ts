@@ -9,6 +9,7 @@ import { markIcon } from '../../ui/marks';
 import { nodeTag } from '../../ui/node-tag';
 import { SMALL_RING } from '../../ui/tint';
 import type { Board } from './board';
+import { happenedPanel } from './happened';
 import { keyLabels } from './key-labels';
 
 const COPIES_MAX = 12;
@@ -50,9 +51,13 @@ export function insideOf(board: Board): Inside | undefined {
   };
 }
 
-export function insidePanel(board: Board): TemplateResult | typeof nothing {
+/** Below the table, one panel is open at a time: a node, or else what has happened. */
+export function lowerPanel(board: Board): TemplateResult | typeof nothing {
   const inside = insideOf(board);
-  if (!inside) return nothing;
+  return inside ? insidePanel(board, inside) : happenedPanel(board);
+}
+
+function insidePanel(board: Board, inside: Inside): TemplateResult {
   const { run } = board.ring;
   const { name, isRunning, copies, peers } = inside;
   const shown = copies.slice(0, COPIES_MAX);

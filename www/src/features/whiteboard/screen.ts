@@ -8,7 +8,8 @@ import { styles as cardStyles } from '../../ui/key-form/key-form';
 import { guideColumn, type Region, type Screen, type Tab } from '../../ui/mode';
 import { type Board, CLIENTS, type Client } from './board';
 import { footer, ringControls, scriptFooter, togglePause } from './controls';
-import { insidePanel } from './inside';
+import { dataControls } from './data-controls';
+import { lowerPanel } from './inside';
 import { storesTable } from './stores';
 import ownStyles from './whiteboard.css?inline';
 
@@ -63,7 +64,8 @@ export class BoardScreen implements KeyHandler {
         surroundings.dialog?.(),
       ],
       details: () => html`<aside class="insp board-details" aria-label="Stores" tabindex="0"
-        >${details?.() ?? [storesTable(board), insidePanel(board)]}</aside>`,
+        >${board.ring.ui.isPhone && !surroundings.card ? dataControls(board) : nothing}
+        ${details?.() ?? [storesTable(board), lowerPanel(board)]}</aside>`,
       timeline,
     };
     return board.ring.ui.isPhone
@@ -76,7 +78,10 @@ export class BoardScreen implements KeyHandler {
   }
 
   #clients({ about, panel, foldsCards, card }: Surroundings): TemplateResult {
-    const content = card?.() ?? CLIENTS.map((client) => this.#card(client));
+    const content = card?.() ?? [
+      CLIENTS.map((client) => this.#card(client)),
+      dataControls(this.board),
+    ];
     if (!panel) {
       return html`<div class="board-clients">${about && description(about)}
         <aside class="board-cards" aria-label="Clients">${content}</aside></div>`;

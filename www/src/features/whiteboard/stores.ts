@@ -8,11 +8,14 @@ import { nodeTag } from '../../ui/node-tag';
 import { type CopyStatement, copyStatements } from '../../ui/ring/label-statements';
 import { sign } from '../../ui/sign';
 import { SMALL_RING } from '../../ui/tint';
+import { barRows, dotsKey } from './bars';
 import type { Board } from './board';
 import { keyLabels } from './key-labels';
 
 /** The marks of this many nodes fit beside a key's name. */
 const NARROW_MAX = 7;
+/** The same with bars, whose counts are wider than marks. */
+const BARS_NARROW_MAX = 6;
 
 const ICONS = {
   current: markIcon('running'),
@@ -90,9 +93,11 @@ export function storesTable(board: Board): TemplateResult {
   return html`<section class="board-panel">
     <h2 id="board-stores">Who stores what</h2>
     <div class="board-scroll"><table aria-labelledby="board-stores"
-        class="board-stores ${nodes.length > NARROW_MAX ? 'is-wide' : ''}" .style=${`--nodes:${nodes.length}`}>
+        class="board-stores ${nodes.length > (board.showsData ? BARS_NARROW_MAX : NARROW_MAX) ? 'is-wide' : ''}" .style=${`--nodes:${nodes.length}`}>
       <thead><tr><th scope="col"><span class="unseen">Key</span></th>${nodes.map(heading)}</tr></thead>
-      <tbody>${repeat(rows, ({ key }) => key, row)}</tbody></table></div>
+      <tbody>${repeat(rows, ({ key }) => key, row)}</tbody>
+      <tfoot>${barRows(board, nodes)}</tfoot></table></div>
     <ul class="board-legend" aria-hidden="true"
-      >${legend.map((state) => html`<li>${ICONS[state]} ${state}</li>`)}</ul></section>`;
+      >${legend.map((state) => html`<li>${ICONS[state]} ${state}</li>`)}</ul>
+    ${dotsKey(board)}</section>`;
 }

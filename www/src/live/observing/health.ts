@@ -14,6 +14,7 @@ import { recordsOf } from './stored';
 export interface HealthOptions {
   reports: Reports;
   faults(): FaultHistory;
+  isShop(): boolean;
   /** Whether the picture shows every key. */
   listsKeys(): boolean;
   /** Whether a key that is no cart is known to be a visitor's, and not an application's. */
@@ -69,11 +70,12 @@ export class LiveHealth {
 
   /** Returns null until the first check has a result. */
   situation(): Situation | null {
-    const { reports, faults, listsKeys } = this.options;
+    const { reports, faults, isShop, listsKeys } = this.options;
     const [members, now] = [this.#members, performance.now()];
     const checked = reports.observer.checkedHealth(now, listsKeys());
     if (!checked) return null;
-    const { report } = checked;
+    // The shop counts a transfer's progress by its recording.
+    const report = isShop() ? { ...checked.report, rebalancing: undefined } : checked.report;
     const names = (matches: (it: Member) => boolean) =>
       members.filter(matches).map((it) => it.name);
     const hasOnlyCarts = report.ranges.length === 0 && report.keys.every(({ key }) => isCart(key));
@@ -109,8 +111,8 @@ export class LiveHealth {
 
   /** A hidden page asks nothing. */
   async #run(): Promise<void> {
-    const { reports, listsKeys, changed } = this.options;
-    if (document.hidden || !listsKeys()) this.recording.onUnobserved();
+    const { reports, isShop, listsKeys, changed } = this.options;
+    if (document.hidden || !isShop()) this.recording.onUnobserved();
     if (document.hidden) return this.#schedule(USUAL_MS);
     const startedAt = performance.now();
     [this.#state, this.#isHurried] = ['checking', false];
@@ -119,7 +121,7 @@ export class LiveHealth {
     const status = reports.observer.checkedHealth(performance.now(), false)?.report.health.status;
     const isWatched = status === 'recovering' || (listsKeys() && status !== 'healthy');
     const watched = status === 'recovering' ? RECOVERY_MS : FAULT_MS;
-    const usual = isWatched ? watched : reports.isQuiet && !listsKeys() ? QUIET_MS : USUAL_MS;
+    const usual = isWatched ? watched : reports.isQuiet && !isShop() ? QUIET_MS : USUAL_MS;
     const factor = PAUSE_FACTOR[isWatched ? 'watched' : 'usual'];
     const fair = Math.min(QUIET_MS, factor * (performance.now() - startedAt));
     const isIdle = reports.isRemote && reports.isQuiet && status === 'healthy';
@@ -130,7 +132,7 @@ export class LiveHealth {
 
   /** Returns why the check has no result, or ''. */
   async #check(startedAt: number): Promise<string> {
-    const { reports, listsKeys, isVisitors, isHeld, onLost } = this.options;
+    const { reports, isShop, listsKeys, isVisitors, isHeld, onLost } = this.options;
     const [{ observer }, wasHeld] = [reports, isHeld()];
     const running = this.#members.filter(
       (it) => it.observed?.report?.node?.membership === 'member',
@@ -144,14 +146,14 @@ export class LiveHealth {
     const check = observer.beginCheck(entry.id, listsKeys());
     try {
       await runCheck(check, this.#sendProbe);
-      const keys = check.picture().keys.map(({ key }) => key);
+      const keys = isShop() ? check.picture().keys.map(({ key }) => key) : [];
       const own = keys.some(isCartKey) ? keys.filter((key) => !isCart(key) && isVisitors(key)) : [];
       const news = observer.endCheck(check, startedAt, performance.now(), wasHeld || isHeld(), own);
       // The result's own reason advises an operator, whereas the page simply asks again.
       if (!news) return 'the page is asking another node';
       this.#ownKeys = own;
       if (news.lost.length > 0) onLost(news.lost);
-      const situation = news.work && listsKeys() && this.situation();
+      const situation = news.work && isShop() && this.situation();
       if (news.work && situation) this.recording.onCheck(situation, this.#members, news.work);
       return '';
     } finally {

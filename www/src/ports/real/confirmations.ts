@@ -1,8 +1,9 @@
-/** The actions that the user must confirm: a removal, and a partition that replaces another. */
+/** The actions that the user must confirm: a removal, a second partition, and keys for a shared ring. */
 
 import { type Commands, RemovalRefused } from '../../live/acting/commands';
 import { partitionOf } from '../../live/observing/members';
 import type { LiveRing } from '../../live/ring';
+import { addedKey } from '../../state/added-keys';
 import { listOf } from '../../state/name-lists';
 
 export interface Question {
@@ -51,6 +52,17 @@ export class Confirmations {
     const caption =
       'A real ring has one network partition at a time, so this one replaces the first.';
     this.#ask(() => ({ caption, action: { label: 'Replace the partition', run } }), false);
+  }
+
+  /** Adds keys, but asks first if the ring is not this tab's own. */
+  async fill(from: number, to: number): Promise<void> {
+    const run = () => {
+      this.cancel();
+      return this.ring.fill(from, to);
+    };
+    if (this.ring.visit.kind === 'own') return run();
+    const caption = `This ring is not this tab’s own. Write the keys ${addedKey(from)} to ${addedKey(to)} to it? A key that has a value keeps it.`;
+    this.#ask(() => ({ caption, action: { label: 'Write the keys', run } }), true);
   }
 
   #ask(question: () => Question, isRisky: boolean): void {

@@ -5,7 +5,7 @@ import type { Timers } from '../../../shared/host/clock';
 import type { Command } from '../../engine/actions';
 import { replicasIn } from '../../engine/members';
 import type { ShownKey } from '../../engine/protocol';
-import type { OpView, Ring } from '../../engine/types';
+import type { Batches, OpView, Ring } from '../../engine/types';
 import { Commands, FAULT_TIME } from '../../live/acting/commands';
 import type { HoldPlan, SendRequest } from '../../live/acting/held-request';
 import { canHold } from '../../live/acting/ring-hold';
@@ -16,11 +16,13 @@ import { HOSTS, type Member, partitionOf } from '../../live/observing/members';
 import { recordsOf } from '../../live/observing/stored';
 import { channelsOf } from '../../live/observing/transports';
 import type { LiveRing } from '../../live/ring';
+import { numberOf } from '../../state/added-keys';
 import { ALL_FAULTS, FAULTS, type NodeCondition } from '../../state/faults';
 import { listOf } from '../../state/name-lists';
 import { obstacleTo } from '../../state/obstacles';
 import { remediesFor } from '../../state/remedies';
 import type {
+  KeyChange,
   KnownHeartbeat,
   NodeHost,
   Receipt,
@@ -37,6 +39,7 @@ import { keysAddress } from '../../ui/key-form/key-curl';
 import { tintsOf } from '../../ui/ring/turns';
 import { HoldControls } from './clock';
 import { Confirmations } from './confirmations';
+import { LiveCopyChanges } from './copy-changes';
 import { LiveGossip } from './gossip';
 import { type Desktop, PowerCuts } from './power-cuts';
 import { absenceOf, impairmentOf } from './status';
@@ -84,7 +87,11 @@ export class RealPort implements RingPort {
   hasEarlierKeys = false;
   /** Resolves when the hold of the latest request is over. */
   hold = Promise.resolve();
+  readonly #copyChanges: LiveCopyChanges;
+  /** What each node last reported to store. A node that is down keeps that on its disk. */
+  readonly #stored = new Map<string, number>();
   #hasListed = false;
+  #hasListedAll = false;
   #status = { topic: '', since_ms: 0 };
   watched: readonly string[] = [];
   #openName = '';
@@ -103,6 +110,7 @@ export class RealPort implements RingPort {
     this.commands = new Commands(ring);
     this.clock = new HoldControls(ring, isAtWork);
     this.gossip = new LiveGossip(ring);
+    this.#copyChanges = new LiveCopyChanges(ring);
     this.confirmations = new Confirmations(ring, this.commands, onAsked);
     this.powerCuts = new PowerCuts(ring, this.commands, desktop);
     this.startOver = startOver && (async () => startOver());
@@ -185,6 +193,7 @@ export class RealPort implements RingPort {
     const { reports } = this.ring;
     const isKnown = keys.every((key) => this.watched.includes(key));
     this.watched = keys;
+    this.#copyChanges.watch(keys);
     if (reports) reports.furtherKeys = keys;
     if (!isKnown) this.#refresh();
   }
@@ -198,6 +207,24 @@ export class RealPort implements RingPort {
       (latest && isYetToBeShown(this.ring, latest)) ||
       replay.isBusyWith(run.snap?.ops[0]?.id ?? '');
     return run.snap?.key?.key === key && !isBehind ? run.snap.key : undefined;
+  }
+
+  get copyChanges(): KeyChange[] {
+    return this.ring.hasBoard ? this.#copyChanges.all : [];
+  }
+
+  get batches(): Batches {
+    return { fills: this.ring.filler.fills, reads: null, answered: [] };
+  }
+
+  get hasManyKeys(): boolean {
+    return this.ring.hasManyKeys;
+  }
+
+  keysStoredOn(node: string): number | undefined {
+    const { node: running, killed } = this.ring.member(node)?.observed?.report ?? {};
+    if (running || killed?.isDiskLost) this.#stored.set(node, recordsOf(running));
+    return running || killed ? this.#stored.get(node) : undefined;
   }
 
   get exchanges(): RingExchange[] {
@@ -272,6 +299,8 @@ export class RealPort implements RingPort {
       await done;
       return op.id;
     }
+    // A hold would stop the nodes in the middle of a fill.
+    await ring.filler.idle;
     await ring.show(key);
     const op = await new Promise<OpView>((resolve, reject) => {
       const send = (clock?: Timers): ReturnType<SendRequest> => {
@@ -335,7 +364,8 @@ export class RealPort implements RingPort {
 
   async #issue(all: readonly Command[]): Promise<void> {
     const { ring, commands, sideOfNewNode: side } = this;
-    const { cut, join, leave, heal } = all[0] ?? {};
+    const { cut, join, leave, heal, fill } = all[0] ?? {};
+    if (fill) return this.confirmations.fill(fill.from, fill.to);
     if (cut) return this.confirmations.partition(cut.from, cut.to);
     // The shop's sentence stays with the partition.
     if (join && side && ring.isShop) ring.ui.say(`New nodes join on the side of ${listOf(side)}.`);
@@ -449,6 +479,7 @@ export class RealPort implements RingPort {
     if (!this.ring.hasBoard) return;
     if (ring.isSettled && !this.#hasListed) void this.#listKeys();
     this.#notePlacements();
+    this.#listVisitorsKeys();
     this.#addKeys(this.run.snap?.ops.slice(0, 1).map(({ key }) => key) ?? []);
   }
 
@@ -466,12 +497,21 @@ export class RealPort implements RingPort {
     };
   }
 
-  /** `keys` are newest first. The shoppers' carts would crowd out a visitor's keys. */
+  /** `keys` are newest first. The shoppers' carts and the added keys would crowd out a visitor's keys. */
   #addKeys(keys: readonly string[]): string[] {
     const known = new Set([...this.otherKeys, ...this.receipts.map(({ key }) => key)]);
-    const fresh = [...new Set(keys)].filter((key) => key && !known.has(key) && !isCartKey(key));
+    const isCrowd = (key: string) => isCartKey(key) || (this.hasManyKeys && numberOf(key) > 0);
+    const fresh = [...new Set(keys)].filter((key) => key && !known.has(key) && !isCrowd(key));
     this.otherKeys = [...fresh, ...this.otherKeys].slice(0, OTHER_KEYS_MAX);
     return fresh;
+  }
+
+  /** Among many keys, a node's first page may miss the visitor's own. A check of health lists all. */
+  #listVisitorsKeys(): void {
+    const keys = this.run.snap?.health?.keys ?? [];
+    if (this.#hasListedAll || keys.length === 0) return;
+    this.#hasListedAll = true;
+    if (this.#addKeys(keys.map(({ key }) => key).reverse()).length > 0) this.hasEarlierKeys = true;
   }
 
   /** Finds the keys of earlier visits, so that the table has them after a reload. */
@@ -485,7 +525,7 @@ export class RealPort implements RingPort {
     const keys = pages
       .flatMap((one) => (one.status === 'fulfilled' && one.value?.page?.keys) || [])
       .flatMap(({ key }) => (typeof key === 'string' ? key : []));
-    this.hasEarlierKeys = this.#addKeys(keys.sort().reverse()).length > 0;
+    if (this.#addKeys(keys.sort().reverse()).length > 0) this.hasEarlierKeys = true;
     this.ring.update();
   }
 }

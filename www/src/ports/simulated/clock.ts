@@ -1,11 +1,18 @@
 /**
  * Paces the simulated whiteboard: idle time is real time, requests and repairs are slowed, and the
- * wait for suspicions is sped up. It decides when things are drawn, and never what happens.
+ * wait for suspicions, or for a refill, is sped up. It decides when things are drawn, and never what happens.
  */
 
-import { lastsAt, ROUNDING_MS, startsClients } from '../../engine/actions';
-import { isBackground } from '../../engine/frame';
+import {
+  changesMembership,
+  emptiedNodes,
+  lastsAt,
+  ROUNDING_MS,
+  startsClients,
+} from '../../engine/actions';
+import { FIRST_LOAD_OP, isBackground } from '../../engine/frame';
 import type { BeatView, LogEvent } from '../../engine/types';
+import { isUnderWay } from '../../state/added-keys';
 import type { App } from '../../state/app';
 import { isWhiteboard } from '../../state/layout';
 import { isOfWorkload } from '../../state/request-names';
@@ -20,6 +27,8 @@ type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback'>;
 const SPEED_UP = 3;
 /** Covers the failure detector's limit, with the time that a last heartbeat takes to spread. */
 const AHEAD_MS = 20_000;
+/** A refill compares with one peer every ten seconds. */
+const REFILL_AHEAD_MS = 60_000;
 const RECENT_EVENTS = 100;
 const EVENTS_MAX = 20_000;
 /** The player's longest frame, in seconds. No frame may pass the start of a flight. */
@@ -27,12 +36,14 @@ const FRAME_S = 0.25;
 /** A hop goes on for this share of its time, in which the receivers write to their disks. */
 const HOP_TAIL = 0.03;
 const RATE_MIN = 0.5;
+/** The transfers of many keys take dozens of hops, so each is shown for less time. */
+const TRANSFER_HOP_S = 0.25;
 
 const lengthOf = ([sent_ms, end_ms]: Flight): number => end_ms - sent_ms;
 
-/** Returns the rate at which each of these flights takes at least a second. */
-const rateFor = (flights: readonly Flight[]): number =>
-  Math.min(REAL_TIME, Math.max(RATE_MIN, Math.min(...flights.map(lengthOf))));
+/** Returns the rate at which each of these flights takes at least so many seconds. */
+const rateFor = (flights: readonly Flight[], seconds: number): number =>
+  Math.min(REAL_TIME, Math.max(RATE_MIN, Math.min(...flights.map(lengthOf))) / seconds);
 
 export class SimulatedClock implements RingClock {
   #pace: Pace = { is: 'steady' };
@@ -127,11 +138,12 @@ export class SimulatedClock implements RingClock {
   #choose(): { pace: Pace; rate: number } {
     const { now } = this.app.run.frame;
     const flights = this.#flights();
-    if (flights.length > 0) return { pace: { is: 'slowed' }, rate: rateFor(flights) };
+    const hop_s = this.#isMovingManyKeys && !this.#isRequestPending ? TRANSFER_HOP_S : 1;
+    if (flights.length > 0) return { pace: { is: 'slowed' }, rate: rateFor(flights, hop_s) };
     const isWaiting = this.#endOfWait() !== undefined && !this.#isRequestPending;
     let rate = isWaiting ? SPEED_UP * REAL_TIME : REAL_TIME;
     for (const flight of this.#comingFlights()) {
-      rate = Math.min(rate, Math.max(rateFor([flight]), (flight[0] - now) / FRAME_S));
+      rate = Math.min(rate, Math.max(rateFor([flight], hop_s), (flight[0] - now) / FRAME_S));
     }
     if (isWaiting) return { pace: { is: 'sped-up', factor: SPEED_UP }, rate };
     return { pace: { is: rate < REAL_TIME ? 'slowed' : 'steady' }, rate };
@@ -144,8 +156,10 @@ export class SimulatedClock implements RingClock {
 
   /** Under a workload some request is always in flight, and a look ahead is expensive. */
   get #isBusy(): boolean {
-    const { actions, frame } = this.app.run;
-    return actions.some((one) => startsClients(one) && lastsAt(one, frame.now));
+    const { actions, frame, snap } = this.app.run;
+    const { fills = [], reads } = snap?.answers?.batches ?? {};
+    const hasClients = actions.some((one) => startsClients(one) && lastsAt(one, frame.now));
+    return hasClients || [...fills, reads].some(isUnderWay);
   }
 
   /** Returns the messages in flight that are worth slowing down for. */
@@ -154,7 +168,7 @@ export class SimulatedClock implements RingClock {
     if (this.#isBusy && !this.#isRequestPending) return [];
     const flights: Flight[] = [];
     for (let i = 0; i < frame.messages; i++) {
-      if (!isBackground(frame.kind(i)) && !frame.isHeld(i))
+      if (!isBackground(frame.kind(i)) && !frame.isHeld(i) && frame.op(i) < FIRST_LOAD_OP)
         flights.push([frame.sent(i), frame.arrives(i)]);
     }
     for (let i = 0; i < frame.lost; i++) {
@@ -169,13 +183,31 @@ export class SimulatedClock implements RingClock {
     return this.#lookAhead()?.flights.filter(([, end_ms]) => end_ms > now) ?? [];
   }
 
-  /** Returns when the wait for suspicions ends, if the latest action is a fault that has one. */
+  get #hasManyKeys(): boolean {
+    return Boolean(this.app.run.snap?.answers?.batches?.fills.length);
+  }
+
+  get #isMovingManyKeys(): boolean {
+    const action = this.app.run.actions.at(-1);
+    return this.#isRefilling || (this.#hasManyKeys && !!action && changesMembership(action));
+  }
+
+  /** Whether the latest action restarts a node that has lost its disk, among many keys. */
+  get #isRefilling(): boolean {
+    const { actions } = this.app.run;
+    const action = actions.at(-1);
+    const isBack = (node: string) => action?.kind === 'heal' || action?.nodes[0] === node;
+    return this.#hasManyKeys && !action?.fault && emptiedNodes(actions).some(isBack);
+  }
+
+  /** Returns when the wait for suspicions or for a refill ends, if the latest action has one. */
   #endOfWait(): number | undefined {
     const { actions, snap, frame } = this.app.run;
     const action = actions.at(-1);
     const request = snap?.ops[0];
-    if (!action?.fault || (request && request.started_ms > action.from_ms)) return undefined;
-    const end_ms = this.#lookAhead()?.suspected_ms;
+    if (!action || (request && request.started_ms > action.from_ms)) return undefined;
+    if (!action.fault && !this.#isRefilling) return undefined;
+    const end_ms = this.#lookAhead()?.[action.fault ? 'suspected_ms' : 'repaired_ms'];
     return end_ms !== undefined && end_ms > frame.now ? end_ms + ROUNDING_MS : undefined;
   }
 
@@ -188,7 +220,10 @@ export class SimulatedClock implements RingClock {
       actions.at(-1)?.from_ms ?? -Infinity,
       snap.ops[0]?.started_ms ?? -Infinity,
     );
-    const to_ms = Math.min(frame.until, acted_ms + AHEAD_MS);
+    const to_ms = Math.min(
+      frame.until,
+      acted_ms + (this.#isRefilling ? REFILL_AHEAD_MS : AHEAD_MS),
+    );
     if (frame.now >= to_ms) return undefined;
     const look = async (): Promise<Consequences> => {
       // The causes of the coming events lie a little in the past.

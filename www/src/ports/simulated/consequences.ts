@@ -1,6 +1,7 @@
 /** Reads from the events of a look ahead what the whiteboard's clock has to slow down or speed up. */
 
 import type { LogEvent } from '../../engine/types';
+import { isOfWorkload } from '../../state/request-names';
 
 /** When a message leaves, and when it arrives or is lost. */
 export type Flight = readonly [sent_ms: number, end_ms: number];
@@ -9,6 +10,8 @@ export type Flight = readonly [sent_ms: number, end_ms: number];
 export interface Consequences {
   /** When the last node begins to suspect another. */
   suspected_ms?: number;
+  /** When anti-entropy last brings a node a record. */
+  repaired_ms?: number;
   /** The messages of requests, handoffs, transfers and repairs. */
   flights: Flight[];
 }
@@ -35,11 +38,12 @@ export function consequencesIn(events: readonly LogEvent[]): Consequences {
   };
   const flights = events.flatMap((event) => {
     const cause = causeOf(event);
-    const isOfRequest = cause?.kind === 'send' && cause.op !== undefined;
+    const isOfRequest = cause?.kind === 'send' && cause.op !== undefined && !isOfWorkload(cause.op);
     return flightsBefore(event, isOfRequest ? 1 : (MESSAGES[event.kind] ?? 0));
   });
   return {
     suspected_ms: events.findLast(({ kind }) => kind === 'suspect')?.at_ms,
+    repaired_ms: events.findLast(({ kind }) => kind === 'mended')?.at_ms,
     flights: flights.filter(([sent_ms, end_ms]) => end_ms > sent_ms),
   };
 }

@@ -19,7 +19,7 @@ import { choicesOf } from '../../state/board-value';
 import { lineName } from '../../state/branches';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import { isWhiteboard } from '../../state/layout';
-import type { HistoryReport, RingHistory } from '../../state/ring-port';
+import type { HistoryReport, RingHistory, TokenChoice } from '../../state/ring-port';
 import { type StoredAs, storeBoard, updateBoard } from '../../state/stored-boards';
 import {
   NEW_WHITEBOARD,
@@ -29,6 +29,7 @@ import {
 } from '../../state/whiteboard-runs';
 import { configOf, foundersOf, newWhiteboard } from './founders';
 import { replayed, withSettings } from './replay';
+import { tokensOf, withTokens } from './tokens';
 
 type Deps = Pick<App, 'run' | 'ui' | 'session' | 'playback' | 'actions' | 'past'>;
 
@@ -112,6 +113,14 @@ export class SimulatedHistory implements RingHistory {
   setN(n: number): Promise<void> {
     const { config } = this.app.run.source;
     return this.replay({ config: { ...config, n } }, { is: 'n', n });
+  }
+
+  get tokens(): TokenChoice | undefined {
+    return tokensOf(this.app.run.source);
+  }
+
+  setTokens(choice: TokenChoice): Promise<void> {
+    return this.replay(withTokens(this.app.run.source, choice), { is: 'tokens', choice });
   }
 
   async replay(

@@ -1,9 +1,9 @@
 /** The port of the simulated run. */
 
-import { type Command, changesMembership, ROUNDING_MS } from '../../engine/actions';
+import { type Command, changesMembership, ROUNDING_MS, startsClients } from '../../engine/actions';
 import { replicasIn } from '../../engine/members';
 import type { Question, Snapshot } from '../../engine/protocol';
-import type { GossipTrace, KeyView, OpKind, OpView, Ring } from '../../engine/types';
+import type { Batches, GossipTrace, KeyView, OpKind, OpView, Ring } from '../../engine/types';
 import type { App } from '../../state/app';
 import { pauseOf } from '../../state/board-value';
 import { EXCHANGE_MS } from '../../state/detection';
@@ -13,6 +13,7 @@ import { obstacleTo } from '../../state/obstacles';
 import { isOfWorkload } from '../../state/request-names';
 import type {
   Abilities,
+  KeyChange,
   KnownHeartbeat,
   Receipt,
   RingExchange,
@@ -78,6 +79,7 @@ export class SimulatedPort implements RingPort {
     this.can = {
       cutOneWay: true,
       setTraffic: true,
+      countReads: true,
       clock: {
         isPlaying: () => playback.player.playing,
         hasEnded: () => run.frame.now >= run.frame.until,
@@ -131,7 +133,45 @@ export class SimulatedPort implements RingPort {
   }
 
   #questions(): Record<string, Question> {
-    return Object.fromEntries(this.watched.map((key) => [questionName(key), ['key', key]]));
+    const keys = this.watched.map((key) => [questionName(key), ['key', key]]);
+    const changes: Question = ['copyChanges', this.watched];
+    return { ...Object.fromEntries(keys), copyChanges: changes, batches: ['batches'] };
+  }
+
+  get copyChanges(): KeyChange[] {
+    const nameOf = (node: number | null) => (node === null ? undefined : this.run.nodeName(node));
+    return (this.run.snap?.answers?.copyChanges ?? []).map((change) => ({
+      key: change.key,
+      at_ms: change.at_ms,
+      node: this.run.nodeName(change.node),
+      hintFor: nameOf(change.hint_for),
+      reason: change.reason,
+      peer: nameOf(change.peer),
+      isRemoved: change.is_removed,
+      isRefill: change.is_refill,
+      range: change.range ?? undefined,
+    }));
+  }
+
+  showExchange = async ({ key, peer = '', at_ms }: KeyChange): Promise<void> => {
+    const { playback, run, ui } = this.app;
+    await playback.pause();
+    await playback.seek(at_ms - ROUNDING_MS);
+    // The view compares the selected node with a replica that differs from it.
+    ui.select({ tab: 'key', key, node: run.nodeIndex(peer) });
+    await ui.go({ view: 'merkle' });
+  };
+
+  get batches(): Batches | undefined {
+    return this.run.snap?.answers?.batches;
+  }
+
+  get hasManyKeys(): boolean {
+    return Boolean(this.batches?.fills.length) || this.run.actions.some(startsClients);
+  }
+
+  keysStoredOn(node: string): number {
+    return this.run.frame.nodeKeys(this.run.nodeIndex(node));
   }
 
   viewOf(key: string): KeyView | undefined {

@@ -7,6 +7,7 @@ import { type Control, FAULTS, faultOf, HEAL } from '../../state/faults';
 import { type Remedy, remediesFor } from '../../state/remedies';
 import type { Offer, Situation } from '../../state/shop/situation';
 import { replay } from '../../state/shop-runs';
+import { isSwitchedOff, REPAIRS, type Repair } from '../../state/switches';
 import { groupOf } from '../../ui/node-groups';
 
 type Deps = Pick<App, 'run' | 'ui' | 'actions' | 'playback' | 'guide'>;
@@ -63,10 +64,13 @@ export function offersFor(app: Deps, situation: Situation): Offer[] {
     label,
     act: () => actions.actAtOnce(entries),
   });
-  const enable = (label: string, setting: string): Offer => ({
-    label: `Replay with ${label}`,
-    act: () => ui.guard(replay(app, { ...run.source.config, [setting]: true })),
-  });
+  const enable = (repair: Repair): Offer =>
+    run.settings[repair] && isSwitchedOff(run, repair)
+      ? command(`Switch ${REPAIRS[repair]} on`, { switch: { [repair]: true } })
+      : {
+          label: `Replay with ${REPAIRS[repair]}`,
+          act: () => ui.guard(replay(app, { ...run.source.config, [repair]: true })),
+        };
   const remedies = blockingRemedies(app, situation);
   const offers = remedies.map(({ label, commands }) => command(label, ...commands));
   const [node, another] = down;
@@ -76,8 +80,8 @@ export function offersFor(app: Deps, situation: Situation): Offer[] {
   if (offers.length > 0) return offers;
   const { undo } = FAULTS['full-disk'];
   if (full.length > 0) offers.push(command(undo.label(), ...undo.commands(full)));
-  if (need_handoff > 0) offers.push(enable('hinted handoff', 'hinted_handoff'));
-  if (need_anti_entropy > 0) offers.push(enable('anti-entropy', 'anti_entropy'));
+  if (need_handoff > 0) offers.push(enable('hinted_handoff'));
+  if (need_anti_entropy > 0) offers.push(enable('anti_entropy'));
   const removed = ring.nodes.filter(
     ({ name }) => hasLeft(ring, name) && run.snap?.state.nodes[name]?.state === 'crashed',
   );

@@ -2,12 +2,13 @@
 
 import type { ConfigForm } from '../../../shared/generated/scenario';
 import { type Command, ROUNDING_MS } from '../../engine/actions';
-import type { KeyView, Version, WorldState } from '../../engine/types';
+import type { Batches, KeyView, Version, WorldState } from '../../engine/types';
 import type { BoardValue } from '../../state/board-steps';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import type { Difference, RequestEnd } from '../../state/ring-port';
 import type { Session } from '../../state/session';
 import { keysOf } from '../../state/stored-boards';
+import { configOf } from './founders';
 
 type Entry = Command & { at_ms: number };
 type Engine = Pick<Session, 'ask'>;
@@ -19,6 +20,20 @@ const SETTLING_MS = 5_000;
 
 const requestIn = (entry: Command) => entry.put ?? entry.get ?? entry.delete;
 const writeIn = (entry: Command) => entry.put ?? entry.delete;
+
+/** Only a `hash_space` has positions, and an empty list of labels hides their numbers. */
+function withLabelsFor(scenario: ScenarioJson, { hash_space }: ConfigForm): ScenarioJson {
+  const { position_labels: labels, ...unlabelled } = scenario;
+  if (hash_space)
+    return configOf(scenario).hash_space ? scenario : { ...scenario, position_labels: {} };
+  const hasPosition = (entry: Command): boolean => requestIn(entry)?.key_at !== undefined;
+  if (
+    Object.keys(labels ?? {}).length > 0 ||
+    ((scenario.script ?? []) as Entry[]).some(hasPosition)
+  )
+    throw new Error('This board uses numbered positions, which only tokens in a hash_space have.');
+  return unlabelled;
+}
 
 /**
  * Returns the board with other settings, and only the actions so far. Quorums above N are lowered,
@@ -51,6 +66,7 @@ export function withSettings(
       requestIn(entry) ?? {};
     if (request.r) request.r = fitted(`${request.as} r`, request.r);
     if (request.w) request.w = fitted(`${request.as} w`, request.w);
+    if (entry.join && !settings.config.hash_space) delete entry.join.tokens;
     entry.at_ms = timeOf(entry.at_ms);
   }
   const config = {
@@ -60,7 +76,7 @@ export function withSettings(
   };
   return {
     ...board,
-    scenario: { ...scenario, ...settings, config, script },
+    scenario: { ...withLabelsFor(scenario, config), ...settings, config, script },
     at_ms: timeOf(board.at_ms) + ROUNDING_MS,
     choices: { ...choices, lowered },
   };
@@ -92,6 +108,16 @@ function withUsableContext(
 interface Result {
   ops: WorldState['ops'];
   values: Map<string, string[]>;
+  /** The value of each key that some node stores. It is empty if only a hint has the key. */
+  stored: Map<string, string[]>;
+  batches: Batches;
+}
+
+function storedIn({ nodes }: WorldState): Result['stored'] {
+  const all = Object.values(nodes);
+  const hinted = all.flatMap(({ hints }) => hints.map(({ key }) => [key, []] as const));
+  const held = all.flatMap(({ keys }) => Object.entries(keys));
+  return new Map([...hinted, ...held].map(([key, versions]) => [key, valuesOf(versions)]));
 }
 
 const valuesOf = (versions: readonly Version[] = []): string[] =>
@@ -106,14 +132,41 @@ async function resultOf(engine: Engine, { scenario, at_ms }: BoardValue): Promis
   const questions = [
     ['seek', end_ms],
     ['glance'],
+    ['batches'],
     ...keys.map((key) => ['key', key] as const),
   ] as const;
   const trial = { scenario: JSON.stringify({ ...scenario, script }), questions };
-  const [, state, ...views] = await engine.ask('trial', trial);
+  const [, state, batches, ...views] = await engine.ask('trial', trial);
   const values = new Map(
     (views as KeyView[]).map((view, i) => [keys[i] ?? '', valuesOf(view.alive)]),
   );
-  return { ops: (state as WorldState).ops, values };
+  const { ops } = state as WorldState;
+  return { ops, values, stored: storedIn(state as WorldState), batches: batches as Batches };
+}
+
+/** Compares how many of the added keys' writes have failed, and which of those keys exist. */
+function differencesOfFills(before: Result, after: Result): Difference[] {
+  const fills = after.batches.fills.map(({ from, to, failed }, i): Difference => {
+    const earlier = before.batches.fills[i]?.failed;
+    const action = { fill: { from, to } };
+    return {
+      is: 'request',
+      action,
+      before: { outcome: 'ok', failed: earlier },
+      after: { outcome: 'ok', failed },
+    };
+  });
+  const keys = [...new Set([...before.stored.keys(), ...after.stored.keys()])]
+    .filter((key) => !after.values.has(key) && before.stored.has(key) !== after.stored.has(key))
+    .map(
+      (key): Difference => ({
+        is: 'key',
+        key,
+        before: before.stored.get(key) ?? [],
+        after: after.stored.get(key) ?? [],
+      }),
+    );
+  return [...fills, ...keys];
 }
 
 function differencesOf(script: readonly Entry[], before: Result, after: Result): Difference[] {
@@ -133,7 +186,7 @@ function differencesOf(script: readonly Entry[], before: Result, after: Result):
       after: values,
     }),
   );
-  return [...requests, ...keys].filter(
+  return [...requests, ...keys, ...differencesOfFills(before, after)].filter(
     (it) => JSON.stringify(it.before) !== JSON.stringify(it.after),
   );
 }

@@ -10,6 +10,7 @@ import type { ShopSituation } from '../../state/shop/situation';
 import { withOwnLosses } from '../../state/shop/situation';
 import { shoppersOf } from '../../state/shop/traffic';
 import { zonesOf } from '../../state/shop/zones';
+import { repairsOff } from '../../state/switches';
 import { clause, sidesOf } from '../../ui/node-groups';
 import { clausesOf } from '../../ui/shop/cause-words';
 import { zoneTints } from '../../ui/tint';
@@ -64,7 +65,7 @@ export function situationOf(run: RunView): ShopSituation | null {
     isProduction: run.settings.profile === 'production',
     hasTimeline: true,
     seesAllDisks: true,
-    hasHandoff: run.settings.hinted_handoff,
+    hasHandoff: !repairsOff(run).includes('hinted_handoff'),
     hasWriteBuffer: run.settings.write_buffer > 0,
     erased: members.flatMap(({ index, name }) => (run.frame.nodeDiskLost(index) ? name : [])),
     running: running.map(({ index }) => index),

@@ -45,7 +45,6 @@ class FakeRun implements Run {
     await this.onReached();
   };
   refine = () => {};
-  keyCounts = () => [];
   aim = (goal: Goal | null) => {
     this.goal = goal;
   };

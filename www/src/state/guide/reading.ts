@@ -25,8 +25,6 @@ export interface Run {
   refine(until: Predicate | undefined): void;
   /** Predicates count from now on. A lesson's step also brings its panel into view. */
   begin(isLesson: boolean): Promise<unknown>;
-  /** How many keys each node stores; empty in a large ring. */
-  keyCounts(): number[];
   /** Which of these are so now. */
   holds(questions: readonly Predicate[]): Promise<boolean[]>;
   /** Runs another scenario unseen, and answers the questions in order. */
@@ -60,8 +58,6 @@ export interface Trace {
   before: string;
   after: string;
   start_ms: number;
-  /** How many keys each node stored at `start_ms`. */
-  keys?: number[];
   /** Nothing while it is open. */
   end_ms: number | null;
   /** The choice that was made; -1 for none of them. */

@@ -8,6 +8,7 @@ import { REQUEST_NOUNS } from '../../state/request-names';
 import type { Receipt, RingPort } from '../../state/ring-port';
 import type { RunView } from '../../state/run-store';
 import { clockText, shortened, valueText } from '../../state/text';
+import { timeOfDay } from '../../state/timestamps';
 import { visible } from '../invisible';
 import { type Mark, markIcon } from '../marks';
 import { sign } from '../sign';
@@ -33,6 +34,7 @@ const MARKS: Record<Exclude<Result['is'], 'pending'>, Mark> = {
 
 /** Counters alone would make some dotted siblings look ordered. Those are named by their dots. */
 export function clockLabel(run: RunView, version: Version, siblings: readonly Version[]): string {
+  if (version.timestamp_ms !== undefined) return timeOfDay(version.timestamp_ms);
   const dot = run.versioning === 'dotted' && looksOrdered(siblings) && dotOf(run, version);
   return dot ? `dot ${dot}` : `[${clockText(version.clock)}]`;
 }

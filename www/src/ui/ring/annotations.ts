@@ -95,10 +95,11 @@ export function annotations(
   view: KeyView | null,
   taken: Box[],
   labelling: Labelling,
+  given: Transfers | null,
 ) {
   const isPlain = g.plain && labelling !== 'reported';
   const focus = focusOf(app.run, view?.key ?? '', isPlain, lessonLook(app)?.op);
-  const transfers = g.isSmall ? transfersIn(app, focus) : null;
+  const transfers = given ?? (g.isSmall ? transfersIn(app, focus) : null);
   const size = centreSize(g);
   // The centre is always reserved, so that labels do not move when it fills.
   for (const centre of g.split?.centres ?? [ORIGIN]) taken.push(centreRoom(g, centre));
@@ -303,10 +304,11 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
     hasPlaces,
     isNamed: isReported ? isShop(run) : g.nodes > 8,
     namesMissing: !hasClients,
+    hasTimestamps: !hasClients,
   };
   const cards = view
     ? replicaLabels(run, view, { ...detail, asked: app.ui?.spotlight?.asked })
-    : loadLabels(run, focus.transfers?.before);
+    : loadLabels(run, focus.transfers?.moves);
   // A question about a key's replicas shows only the key's position.
   const carded = cards.filter(({ node }) => isShown(g, node) && !(view && look?.depth === 0));
   const words = carded.flatMap(({ lines }) =>

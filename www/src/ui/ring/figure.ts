@@ -37,7 +37,7 @@ import {
   reach,
 } from './geometry';
 import { drawKey, drawWalk } from './key';
-import { Marks } from './marks';
+import type { Marks } from './marks';
 import { NodeMenu } from './node-menu';
 import { drawDot, drawNode, type NodeDrawing } from './nodes';
 import { drawNumbers, hasNumbers, tokenNumbers } from './numbers';
@@ -48,6 +48,7 @@ import { type RimFocus, rim } from './rim';
 import { type Scene, wordsOf } from './scene';
 import type { ShopLayer } from './shop-layer';
 import type { OpenCount } from './side-panels';
+import type { Transfers } from './transfers';
 import { givenTurns, tintsOf, turnsOf } from './turns';
 import type { Box } from './words';
 import { drawZones, zoneBoxes } from './zones';
@@ -66,7 +67,6 @@ export class RingFigure {
   protected readonly menu: NodeMenu;
   protected readonly reduced = matchMedia('(prefers-reduced-motion: reduce)');
   protected readonly coarse = matchMedia('(pointer: coarse)');
-  protected readonly marks = new Marks();
   protected box = { width: 0, height: 0 };
   /** Where labels stand: words keep clear of them. */
   protected taken: readonly Box[] = [];
@@ -81,6 +81,8 @@ export class RingFigure {
   #measured: Geometry | null = null;
   /** Only a shop or a story needs it. It is null while it loads. */
   #loadedLayer?: ShopLayer | null;
+  /** Only a ring whose keys have marks needs it. It is null while it loads. */
+  #loadedMarks?: Marks | null;
   /** Only Ann's cart needs it. It is null while it loads. */
   #drawDetection?: typeof detectionLayer | null;
 
@@ -196,6 +198,11 @@ export class RingFigure {
     return 'all';
   }
 
+  /** Replaces the picture of the latest request, and a lesson's transfers. */
+  protected transfers(): Transfers | null {
+    return null;
+  }
+
   protected sceneChanges(_real: number, _scene: Scene, _snap: Snapshot): Partial<Scene> {
     return {};
   }
@@ -262,6 +269,18 @@ export class RingFigure {
       }, ui.say);
     }
     return this.#loadedLayer;
+  }
+
+  get #marks(): Marks | null | undefined {
+    const { ui } = this.#app;
+    if (this.#loadedMarks === undefined && this.hasMarks) {
+      this.#loadedMarks = null;
+      import('./marks').then(({ Marks }) => {
+        this.#loadedMarks = new Marks();
+        ui.changed();
+      }, ui.say);
+    }
+    return this.hasMarks ? this.#loadedMarks : null;
   }
 
   /** Returns the marks above the nodes, which the cards keep clear of. */
@@ -353,8 +372,8 @@ export class RingFigure {
     const keys = this.keyNames();
     const nodes = [...ring.nodes.keys()].filter((node) => isShown(g, node));
     const focus = {
-      walk: view?.walk ?? NO_WALK,
-      node: view ? -1 : focusNode,
+      walk: (focusNode < 0 && view?.walk) || NO_WALK,
+      node: focusNode,
       planned: ui.planned,
       ...this.#pointing.on(ring),
     };
@@ -362,7 +381,7 @@ export class RingFigure {
       this.#layer?.spotlight(g),
       isOverview && snap.health && !view
         ? nothing
-        : annotations(this.#app, g, view, taken, this.labelling),
+        : annotations(this.#app, g, view, taken, this.labelling, this.transfers()),
       detection?.drawing,
       shop?.aboveNodes(g, view),
     ];
@@ -377,7 +396,7 @@ export class RingFigure {
       ${isOverview ? nothing : guard([g, ring.nodes], () => drawZones(g, ring))}
       ${isOverview ? shop?.belowNodes(g) : drawCuts(g, ring.cuts ?? [])}
       ${onEachRing(g, (one) => drawCuts(one, ring.clogs ?? [], 'clog'))}
-      ${snap.health && this.hasMarks && !g.split && !(ui.spotlight && view) ? this.marks.draw(g, snap.health, isOverview && view !== null, shop?.circledKeys) : nothing}
+      ${snap.health && !g.split && !(ui.spotlight && view) ? this.#marks?.draw(g, snap.health, { isDimmed: isOverview && view !== null, circled: shop?.circledKeys }) : nothing}
       ${view && !g.onCircle && !this.hasInnerMarks ? onEachRing(g, (one) => drawWalk(one, view, ring.n)) : nothing}
       ${nodes.map((node, i) => this.#drawNode(g, node, hit, this.tabStop === i))}
       ${drawNumbers(g, numbers)}
@@ -483,7 +502,7 @@ export class RingFigure {
   /** Selects the key whose mark is near a point. Returns false if there is none. */
   protected chooseMark(at: Point): boolean {
     const g = this.geometry();
-    const key = this.hasMarks && !g.split && this.marks.keyAt(at, reach(g, this.coarse.matches));
+    const key = !g.split && this.#marks?.keyAt(at, reach(g, this.coarse.matches));
     if (key) this.#app.ui.select({ tab: 'key', key });
     return Boolean(key);
   }

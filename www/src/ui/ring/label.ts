@@ -1,6 +1,7 @@
 /** A card on the stage: a few lines of text, sized to fit. */
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
+import { type Bar, drawBar } from '../bars';
 import { drawBadge, type Mark } from '../marks';
 import type { Size } from './placement';
 import type { Box } from './words';
@@ -20,8 +21,8 @@ export interface Label {
   lines: Line[];
   /** Stands on the card's upper right corner. */
   mark?: Mark;
-  /** The length of a bar below the text, from 0 to 1. */
-  bar?: number;
+  /** Stands below the text. */
+  bar?: Bar;
   /** Whether a person is drawn before the first line. */
   hasFigure?: boolean;
 }
@@ -124,7 +125,7 @@ export function drawLabel(label: Typeset, { left, top }: Box): SVGTemplateResult
     ${
       bar === undefined
         ? nothing
-        : svg`<rect class="amount" x=${padding} y=${height - padding * 0.8 - BAR_PX} rx="2"
-            width=${bar * (width - 2 * padding)} height=${BAR_PX} />`
+        : svg`<g transform="translate(${padding} ${height - padding * 0.8 - BAR_PX})
+            scale(${width - 2 * padding} ${BAR_PX})">${drawBar(bar)}</g>`
     }</g>`;
 }

@@ -1,11 +1,12 @@
 /** Puts the ring's cards into words: each replica's value, each client's view, and the load. */
 
-import type { KeyView, OpView, Version } from '../../engine/types';
+import type { KeyView, OpView, ReplicaMoves, Version } from '../../engine/types';
 import type { Look } from '../../state/content/format';
 import { dotOf, needsDots } from '../../state/dots';
 import type { RunView } from '../../state/run-store';
 import { isShop, isShopCart } from '../../state/shop/scenario';
 import { cartText, clockText, count, duration, valueText } from '../../state/text';
+import { timeOfDay } from '../../state/timestamps';
 import { hasMade } from '../../state/versions';
 import { tintOf } from '../tint';
 import type { Label, Line } from './label';
@@ -16,6 +17,7 @@ import {
   clientStatements,
   copyStatements,
 } from './label-statements';
+import { gainOf } from './transfers';
 import { tintsOf } from './turns';
 
 export type NodeLabel = Label & { node: number };
@@ -101,6 +103,8 @@ export interface ReplicaDetail {
   hasPlaces: boolean;
   /** Whether a replica that has only some of the siblings says so. */
   namesMissing?: boolean;
+  /** Whether a version shows its timestamp, under last write wins. */
+  hasTimestamps?: boolean;
   /** Among many nodes a card may stand beside a neighbour, so it names its own. */
   isNamed?: boolean;
   /** Further nodes that get a card. */
@@ -144,6 +148,8 @@ function isLastSaved(run: RunView, key: string, { state, versions }: CopyStateme
   return versions.some((version) => hasMade(saved, version));
 }
 
+const timeOf = ({ timestamp_ms = 0 }: Version): string => timeOfDay(timestamp_ms);
+
 /** One label for each node that stores the key, or should. */
 export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail): NodeLabel[] {
   const hasDots = needsDots(run, view);
@@ -177,6 +183,8 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
       .filter(Boolean)
       .join(' · ');
     const clocks = detail.hasClocks && !isHint ? clockOf : undefined;
+    const details =
+      detail.hasTimestamps && versions[0]?.timestamp_ms !== undefined ? timeOf : clocks;
     return {
       node,
       of: run.nodeName(node),
@@ -189,7 +197,7 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
           ? [UNKNOWN]
           : isShop(run) && isShopCart(view.key)
             ? cartLines(versions, clocks)
-            : valueLines(versions, clocks)),
+            : valueLines(versions, details)),
         ...remark(clocks ? laterActor(versions, run.nodeName(node)) : ''),
         ...remark(olderHints(copy)),
         ...remark(medium ? { memory: '◌ only in memory', disk: '● on disk' }[medium] : ''),
@@ -217,8 +225,8 @@ export function sharedLabels(labels: readonly NodeLabel[]): NodeLabel[] {
   });
 }
 
-/** `before` has each node's earlier number of keys, if the change is to be shown. */
-export function loadLabels(run: RunView, before?: readonly number[]): NodeLabel[] {
+/** `moves` are those that are being shown. */
+export function loadLabels(run: RunView, moves: readonly ReplicaMoves[] = []): NodeLabel[] {
   const keys = (run.snap?.ring.nodes ?? []).map((_, node) => run.frame.nodeKeys(node));
   const most = Math.max(0, ...keys);
   // A node that is down does not report its number of keys.
@@ -226,18 +234,18 @@ export function loadLabels(run: RunView, before?: readonly number[]): NodeLabel[
   // A full bar stands for all distinct keys, so that its scale survives a join.
   const distinct = keys.reduce((sum, stored) => sum + stored, 0) / (run.snap?.ring.n ?? 1);
   const change = (by: number) => (by ? ` (${by > 0 ? '+' : '−'}${Math.abs(by)})` : '');
-  return keys.map((stored, node) => ({
-    node,
-    of: run.nodeName(node),
-    look: tintOf(node, tintsOf(run.snap)),
-    lines: [
-      {
-        kind: 'role',
-        text: count(stored, 'key') + change(before ? stored - (before[node] ?? 0) : 0),
-      },
-    ],
-    bar: stored / Math.max(most, distinct),
-  }));
+  const full = Math.max(most, distinct);
+  return keys.map((stored, node) => {
+    const of = run.nodeName(node);
+    const gain = gainOf(moves, of);
+    return {
+      node,
+      of,
+      look: tintOf(node, tintsOf(run.snap)),
+      lines: [{ kind: 'role', text: count(stored, 'key') + change(gain) }],
+      bar: { share: stored / full, former: Math.min(1, (stored - gain) / full) },
+    };
+  });
 }
 
 function resultOf(op: OpView, hasLatency: boolean, isLost: boolean): string {

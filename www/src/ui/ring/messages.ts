@@ -21,6 +21,7 @@ const FLASH_MS = 240;
 const SEEN_MS = 120;
 const NAMED_MS = 500;
 const REDUCED_MAX = 12;
+const FAINT_MAX = 24;
 /** With more in flight each has a short tail: whole ways would cover each other, and cost most. */
 const TAILS_FROM = 150;
 const TAIL_PX = 24;
@@ -103,10 +104,21 @@ export class Messages {
     if (scene.flowsFrom < RANKS) this.#flows(g);
     for (const flash of this.#flashes)
       this.#flash(flash.curve, flash.kind, (real - flash.at) / FLASH_MS);
+    if (!reduced) this.#faint(g);
     this.#flights(g, reduced);
     this.#dead(real, g, reduced);
     if (scene.centre) this.#painter.erase(scene.centre);
     return !reduced && this.#echoes.length + this.#flashes.length > 0;
+  }
+
+  #faint(g: Geometry): void {
+    const frame = this.#frame;
+    const curves: Curve[] = [];
+    for (let i = 0; i < frame.messages; i++) {
+      if (frame.op(i) >= (this.#scene.faintFrom ?? Infinity))
+        curves.push(flight(g, frame.from(i), frame.to(i), 0));
+    }
+    this.#painter.threads(curves.slice(0, FAINT_MAX), 'read');
   }
 
   #flows(g: Geometry): void {

@@ -20,6 +20,7 @@ export function faultActions(port: Ring, node: string): NodeAction[] {
     isIsolated: isolatedNodes(ring).includes(index),
     isOneSide: isOneSide(ring, [index]),
     isSlow: run.frame.nodeSlow(index) > 1,
+    isSkewed: run.frame.nodeSkew(index) !== 0,
     hasShedding: run.settings.load_shedding,
     ...port.conditionOf?.(node),
   };

@@ -49,6 +49,18 @@ function cell(g: Geometry, ring: Ring, i: number, isLifted: boolean): SVGTemplat
     ${isLifted && name.length === 1 && hasLetter(g, whole) ? letter : nothing}</g>`;
 }
 
+/** Draws all ranges of a node in one stroke or, where nodes have no colours, the whole band. */
+function band(g: Geometry, { owners, nodes }: Ring): SVGTemplateResult[] {
+  const radius = g.out - g.band / 2;
+  const stroke = (tint: string, d: string) =>
+    svg`<g class="cell ${tint}"><path class="base" d=${d} stroke-width=${g.band} /></g>`;
+  const arcOf = (i: number): string => arc(cellOf(g, i).from, cellOf(g, i).to, radius);
+  const arcsOf = (node: number) => owners.map((owner, i) => (owner === node ? arcOf(i) : ''));
+  return g.isSmall
+    ? nodes.map((_, node) => stroke(tintOf(node, g.tints), arcsOf(node).join('')))
+    : [stroke('', arc(0, 1, radius))];
+}
+
 /** Figure 2: each range has the colour of the node at its clockwise end. */
 function ranges(g: Geometry, ring: Ring): SVGTemplateResult {
   return svg`${ring.owners.map((owner, i) => {
@@ -71,12 +83,10 @@ export function rim(g: Geometry, ring: Ring, focus: RimFocus): SVGTemplateResult
     return pointed >= 0 ? ring.owners[i] === pointed : listed.has(i) || ring.owners[i] === node;
   };
   const isBand = g.partitions > CELLS_MAX;
-  const band = svg`<g class="cell"><path class="base" d=${arc(0, 1, g.out - g.band / 2)}
-    stroke-width=${g.band} /></g>`;
   const cells = ring.owners.flatMap((_, i) =>
     isBand && !isLifted(i) ? [] : cell(g, ring, i, isLifted(i)),
   );
   // The Tables view tells a screen reader who owns what.
   return svg`<g class="band ${pointed >= 0 ? 'pointed' : ''}" aria-hidden="true"
-    >${isBand ? band : nothing}${cells}${named >= 0 ? ownerName(g, ring, named) : nothing}</g>`;
+    >${isBand ? band(g, ring) : nothing}${cells}${named >= 0 ? ownerName(g, ring, named) : nothing}</g>`;
 }

@@ -25,6 +25,8 @@ export interface Scene {
   hidden: readonly number[];
   /** If set, only the messages of this operation are drawn; -1 for none. */
   onlyOp?: number;
+  /** The messages of this operation and of later ones are only faint lines. */
+  faintFrom?: number;
   /** Whether to leave out the messages that are sent at this very moment. */
   hidesDeparting?: boolean;
   /** From this rank on messages are drawn as flows. */
@@ -64,10 +66,16 @@ export const opName = ({ ops, opsTotal }: Ops, number: number): string =>
 
 /** A frame gives the operation -1 to each handoff and repair, whichever key it is for. */
 export const isHidden = (
-  { hidden, onlyOp, hidesDeparting }: Pick<Scene, 'hidden' | 'onlyOp' | 'hidesDeparting'>,
+  {
+    hidden,
+    onlyOp,
+    hidesDeparting,
+    faintFrom = Infinity,
+  }: Pick<Scene, 'hidden' | 'onlyOp' | 'hidesDeparting' | 'faintFrom'>,
   frame: FrameView,
   i: number,
 ): boolean =>
   hidden.includes(frame.kind(i)) ||
+  frame.op(i) >= faintFrom ||
   (hidesDeparting === true && frame.sent(i) >= frame.now) ||
   (onlyOp !== undefined && (onlyOp < 0 || frame.op(i) !== onlyOp));

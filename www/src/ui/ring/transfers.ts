@@ -1,9 +1,10 @@
-/** The keys that moved between nodes during a lesson's step: arrows that stay, with a count. */
+/** The keys that moved between nodes during a lesson's step or on the whiteboard: arrows that stay, with a count. */
 
 import { nothing, type SVGTemplateResult, svg } from 'lit';
+import type { Rebalancing, ReplicaMoves } from '../../engine/types';
 import type { Trace } from '../../state/guide/reading';
 import type { RunView } from '../../state/run-store';
-import { count, valueText } from '../../state/text';
+import { count, figure, valueText } from '../../state/text';
 import { drawCount, drawEdge, edgeCurve } from './activity';
 import { type Geometry, pt, split } from './geometry';
 import { boxAround } from './placement';
@@ -23,8 +24,8 @@ export interface Transfers {
   at_ms: number;
   /** The two lines in the centre. Without them, the request stays in view. */
   total?: [figure: string, words: string];
-  /** Each node's keys before a join or a leave. */
-  before?: readonly number[];
+  /** Those of a join or a leave. */
+  moves?: readonly ReplicaMoves[];
 }
 
 const NAMES_MAX = 3;
@@ -33,27 +34,43 @@ const NAMES_MAX = 3;
 export function transfersOf(run: RunView, since: Trace, moved_ms?: number): Transfers | null {
   const from_ms = moved_ms ?? since.start_ms;
   const repairs = antiEntropy(run, from_ms, moved_ms === undefined);
-  return rebalancing(run, since) ?? repairs ?? readRepair(run, from_ms);
+  return rebalancing(run, since.start_ms) ?? repairs ?? readRepair(run, from_ms);
 }
 
-/** After a join every key goes to one node, and after a leave every key comes from one. */
-function rebalancing(run: RunView, { start_ms, keys: before }: Trace): Transfers | null {
-  const changes = run.snap?.ring.changes?.filter(({ at_ms }) => at_ms >= start_ms) ?? [];
-  const [change] = changes;
-  if (!change || changes.length > 1 || !before?.some(Boolean)) return null;
-  // The counts of keys tell what has moved only as long as no disk is erased.
-  if (run.actions.some(({ kind, from_ms }) => kind === 'erase' && from_ms >= start_ms)) return null;
-  const [node, isJoin] = [run.nodeIndex(change.node), change.change === 'joined'];
-  const gain = (i: number) => run.frame.nodeKeys(i) - (before[i] ?? 0);
-  const routes = before.flatMap((_, other) => {
-    const moved = isJoin ? -gain(other) : gain(other);
-    if (other === node || moved <= 0) return [];
-    const [from, to] = isJoin ? [other, node] : [node, other];
-    return { from, to, cargo: [String(moved)], countAt: isJoin ? 0.2 : 0.7 };
+/** Returns how many replicas a node has received, less those that it has given away. */
+export const gainOf = (moves: readonly ReplicaMoves[], node: string): number =>
+  moves.reduce(
+    (sum, it) => sum + it.moved * (Number(it.to === node) - Number(it.from === node)),
+    0,
+  );
+
+/** A node that is down sends nothing, although its replicas move. */
+export function routesOf(run: RunView, moves: readonly ReplicaMoves[]): Route[] {
+  const isToOne = moves.every(({ to }) => to === moves[0]?.to);
+  return moves.flatMap(({ from, to, moved }) => {
+    const ends = { from: run.nodeIndex(from ?? ''), to: run.nodeIndex(to) };
+    const isDrawn =
+      ends.from >= 0 && ends.to >= 0 && run.snap?.state.nodes[from ?? '']?.state !== 'crashed';
+    return isDrawn && moved > 0
+      ? { ...ends, cargo: [String(moved)], countAt: isToOne ? 0.2 : 0.7 }
+      : [];
   });
-  const words = `moved ${isJoin ? 'to' : 'from'} ${change.node}`;
-  const total: Transfers['total'] = [count(Math.abs(gain(node)), 'key'), words];
-  return routes.length ? { routes, total, before, at_ms: run.frame.now } : null;
+}
+
+export const transfersOfMoves = (
+  run: RunView,
+  { moved, replicas, routes }: Rebalancing,
+): Transfers => ({
+  routes: routesOf(run, routes),
+  total: [`${figure(moved)} of ${figure(replicas)}`, 'replicas moved'],
+  moves: routes,
+  at_ms: run.frame.now,
+});
+
+function rebalancing(run: RunView, start_ms: number): Transfers | null {
+  const hasChanged = run.snap?.ring.changes?.some(({ at_ms }) => at_ms >= start_ms);
+  const moves = hasChanged && run.snap?.health?.rebalancing;
+  return moves && moves.moved > 0 ? transfersOfMoves(run, moves) : null;
 }
 
 function antiEntropy(run: RunView, start_ms: number, hasTotal: boolean): Transfers | null {

@@ -66,6 +66,7 @@ impl RingObserver {
             return to_js(&CheckNews { lost, work: None });
         }
         let (picture, is_unconfirmed) = (check.picture(), false);
+        check.view().inspect(|view| state.moves.on_check(view, &picture.keys));
         state.checked = Some(Checked { result, picture, started_ms, is_unconfirmed, idle_ms: 0.0 });
         state.recovery.own_keys = own_keys;
         to_js(&CheckNews { lost, work: state.observe_check(check, now) })
@@ -136,7 +137,7 @@ impl State {
             stale_trend: shop.ledger.stale_trend(),
             saved_changes: shop.saved_changes(),
             load: None,
-            rebalancing: None,
+            rebalancing: self.moves.latest.clone(),
         };
         Some(CheckedHealth {
             report,
