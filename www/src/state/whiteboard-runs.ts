@@ -2,13 +2,14 @@
 
 import whiteboard from '../../content/whiteboard.json';
 import { UNTIL_MS_MAX } from '../../shared/generated/limits';
-import { ROUNDING_MS } from '../engine/actions';
+import type { Command } from '../engine/actions';
 import type { App } from './app';
 import { BoardSteps, type BoardValue, valueOfFile } from './board-steps';
-import { type BoardFile, choicesOf, type OpeningPause } from './board-value';
+import { type BoardFile, type Choices, choicesOf, type OpeningPause } from './board-value';
 import { FIGURES } from './content/format';
 import type { ScenarioJson } from './content/scenarios';
 import { type Subject, WHITEBOARD } from './content/subject';
+import { hasRun } from './detour-script';
 import type { StoredAs } from './stored-boards';
 import { type Origin, originOf } from './whiteboard-origin';
 
@@ -24,7 +25,7 @@ export const NEW_WHITEBOARD: ScenarioJson = whiteboard;
 export function actionsSoFar({ kept, frame }: App['run']): Script {
   const { script = [] } = JSON.parse(kept) as ScenarioJson;
   return script
-    .filter((entry) => entry.at_ms <= frame.now + ROUNDING_MS && !('expect' in entry))
+    .filter((entry) => hasRun(entry, frame.now) && !('expect' in entry))
     .sort((one, other) => one.at_ms - other.at_ms);
 }
 
@@ -92,6 +93,15 @@ export function continueFirstMinute(app: Deps): Promise<void> {
   return app.ui.go({ subject: WHITEBOARD, layout: 'explore', view: '', load });
 }
 
+/** Returns the R of the next read and the W of the next write, or else those of the last ones. */
+function quorumsAt(script: Script, now_ms: number): Pick<Choices, 'r' | 'w'> {
+  const nearest = (entries: Script): Command | undefined =>
+    (entries.find(({ at_ms }) => at_ms > now_ms) ?? entries.at(-1)) as Command | undefined;
+  const read = nearest(script.filter((entry) => entry.get));
+  const write = nearest(script.filter((entry) => entry.put ?? entry.delete));
+  return { r: read?.get?.r ?? undefined, w: (write?.put ?? write?.delete)?.w ?? undefined };
+}
+
 const NOTES = {
   figure: 'This is a new whiteboard, because the lesson’s figure has no ring to copy.',
   question:
@@ -111,6 +121,8 @@ export async function copyRun(app: Deps & Pick<App, 'guide' | 'past'>): Promise<
     whole: { scenario, at_ms: run.frame.now },
   };
   let board = continuation(app, { ...ring, title: NEW_WHITEBOARD.title, until_ms: UNTIL_MS_MAX });
+  // A lesson that was made of a board has that board's R and W only in its requests.
+  if (detours) Object.assign(board.choices, quorumsAt(scenario.script ?? [], run.frame.now));
   let pause: OpeningPause = {};
   if (FIGURES.includes(view)) {
     board = { ...board, scenario: NEW_WHITEBOARD, at_ms: 0, key: '' };

@@ -2,7 +2,7 @@
 
 import type { ScenarioError } from '../../engine/types';
 import { TERM } from '../../state/content/format';
-import { entryOf } from '../../state/content/glossary';
+import { entryOf, isDataField } from '../../state/content/glossary';
 import type { ScenarioJson } from '../../state/content/scenarios';
 
 const ALLOWED = 'a term of the glossary, or plain text without [[ ]]';
@@ -10,7 +10,9 @@ const ALLOWED = 'a term of the glossary, or plain text without [[ ]]';
 function textsIn(json: unknown, path: string): [path: string, text: string][] {
   if (typeof json === 'string') return [[path, json]];
   if (Array.isArray(json)) return json.flatMap((one, i) => textsIn(one, `${path}[${i}]`));
-  return Object.entries(json ?? {}).flatMap(([name, one]) => textsIn(one, `${path}.${name}`));
+  return Object.entries(json ?? {}).flatMap(([name, one]) =>
+    isDataField(name) ? [] : textsIn(one, `${path}.${name}`),
+  );
 }
 
 /** `written` is the scenario's text, in which each term gets its place. */

@@ -17,9 +17,13 @@ const BY_NAME = new Map<string, Entry>(
 
 export const entryOf = (term: string): Entry | undefined => BY_NAME.get(term.trim().toLowerCase());
 
+/** These fields of a guide hold somebody's key or value, in which `[[` marks no term. */
+export const isDataField = (name: string): boolean => name === 'key' || name === 'equals';
+
 /** The entries of all terms that are marked anywhere in a guide, in order of first use. */
 export function termsIn(guide: unknown): Entry[] {
-  const marks = [...JSON.stringify(guide).matchAll(TERM)];
+  const texts = JSON.stringify(guide, (name, value) => (isDataField(name) ? undefined : value));
+  const marks = [...texts.matchAll(TERM)];
   return [...new Set(marks.flatMap(([, term = '']) => entryOf(term) ?? []))];
 }
 
