@@ -184,6 +184,7 @@ export const TIERS = {
       spec('views/versions'),
       spec('views/views', 'folds the rest'),
       spec('walker/walker'),
+      spec('whiteboard/ask'),
       spec('whiteboard/boards'),
       spec('whiteboard/controls'),
       spec('whiteboard/places'),

@@ -33,8 +33,15 @@ export function followLinks(host: Element, open: (run: string) => void, signal: 
   follow();
 }
 
+/** A page in a frame takes the attribute `bare` from its address. */
+export function fitFrame(host: Element, signal: AbortSignal): void {
+  const isBare = host.hasAttribute('page') && new URLSearchParams(location.search).has('bare');
+  if (isBare) host.setAttribute('bare', '');
+  submitForms(host.shadowRoot ?? host, signal);
+}
+
 /** A sandbox without `allow-forms` suppresses submit events, so this dispatches them itself. */
-export function submitForms(root: EventTarget, signal: AbortSignal): void {
+function submitForms(root: EventTarget, signal: AbortSignal): void {
   const submit = (event: Event, form: HTMLFormElement, submitter: HTMLElement | null) => {
     if (event.defaultPrevented) return;
     event.preventDefault();

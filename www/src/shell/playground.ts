@@ -154,8 +154,8 @@ export class DynamoPlayground extends LitElement {
   }
 
   async #embed(signal: AbortSignal): Promise<void> {
-    const { fixHeight, followLinks, submitForms } = await import('./embedded');
-    if (parent !== window) submitForms(this.renderRoot, signal);
+    const { fixHeight, followLinks, fitFrame } = await import('./embedded');
+    if (parent !== window) fitFrame(this, signal);
     const open = (scenario: string) => {
       this.playground.ready.then(() => this.show({ scenario })).catch(() => {});
     };

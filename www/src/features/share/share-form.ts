@@ -8,11 +8,14 @@ import type { App } from '../../state/app';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import { siteOf, urlOfRun } from '../../state/embed';
 import { type Run, runOf, startOfGuide, writeRun } from '../../state/share';
-import { figure, seconds } from '../../state/text';
+import { figure, notLoaded, seconds } from '../../state/text';
 import { pictureOf, pixelsOf } from '../../ui/picture';
 import { save, saveJson } from '../../ui/save';
 import { sign } from '../../ui/sign';
+import { THEME_NAMES, themeInAddress } from '../../ui/theme-setting';
+import type { AskForm } from './ask-form';
 import { copy } from './clipboard';
+import { type EmbedLook, elementCode, frameCode } from './embed-code';
 import { csvOf, rowsOf } from './logfile';
 import { editedLesson, isLessonUnchanged, stepQuery } from './step-link';
 
@@ -37,6 +40,9 @@ export class ShareForm {
   #isExact = true;
   #trouble = '';
   #copied: 'link' | 'embed' | 'no' | '' = '';
+  #embedLook: EmbedLook = {};
+  /** Replaces this form, once the teacher has chosen Ask a question. */
+  #askForm: AskForm | undefined;
 
   constructor(app: Deps, page: ParentNode, changed: () => void, close: () => void) {
     this.#app = app;
@@ -75,14 +81,15 @@ export class ShareForm {
   }
 
   template(): TemplateResult {
+    if (this.#askForm) return this.#askForm.template();
     const run = this.#run;
     return html`${this.#trouble ? this.#refused() : this.#link()}
       <div class="acts2">
         ${this.#copier('go', 'link', this.#address)}
-        ${this.#copier('btn', 'embed', this.#embed())}
+        ${run?.scenario.board ? html`<button class="btn" @click=${() => this.#do(() => this.#ask(run))}>Ask a question</button>` : nothing}
         <button class="btn" ?disabled=${!run} @click=${this.#save}>Save run</button>
         <button class="btn" @click=${this.#close}>Close</button></div>
-      ${this.#files()}
+      ${this.#embedding()} ${this.#files()}
       <p class="unseen" data-announce>${/link|embed/.test(this.#copied) ? 'Copied.' : ''}</p>`;
   }
 
@@ -93,13 +100,44 @@ export class ShareForm {
       }</button>`;
   }
 
+  async #ask(board: Run): Promise<void> {
+    const { AskForm } = await import('./ask-form').catch(() => {
+      throw new Error(notLoaded('The form for a question'));
+    });
+    this.#askForm = new AskForm(board, this.#page, this.#changed, this.#close);
+    // The button that has the focus is about to go.
+    this.#page.querySelector<HTMLElement>('.sharepanel')?.focus();
+    this.#changed();
+  }
+
   /** A line for somebody's own page that shows this moment. */
   #embed(): string {
-    const address = this.#address.replaceAll('&', '&amp;');
-    const look = 'title="Dynamo playground" width="100%" height="640" loading="lazy"';
-    return this.#app.ui.isWhole || (!this.#isExact && !this.#edited)
-      ? `<iframe src="${address}" ${look} allow="clipboard-write"></iframe>`
-      : `<dynamo-playground scenario="${address}"></dynamo-playground>`;
+    const isFrame = this.#app.ui.isWhole || (!this.#isExact && !this.#edited);
+    return this.#address && (isFrame ? frameCode : elementCode)(this.#address, this.#embedLook);
+  }
+
+  #embedding(): TemplateResult {
+    const run = this.#run;
+    const { theme, isBare = false } = this.#embedLook;
+    const choose = (change: EmbedLook): void => {
+      this.#embedLook = { ...this.#embedLook, ...change };
+      this.#copied = '';
+      this.#changed();
+    };
+    // A frame keeps the theme that this page has in its address.
+    const shown = theme ?? ((this.#app.ui.isWhole && themeInAddress()) || 'dark');
+    const themeButton = (name: 'dark' | 'light'): TemplateResult =>
+      html`<button aria-pressed=${shown === name} @click=${() => choose({ theme: name })}
+        >${THEME_NAMES[name]}</button>`;
+    // `bare` keeps a lesson's steps, and does nothing to the shop.
+    const hasPicture = run?.scenario.board || (run?.layout === 'learn' && !run.scenario.guide);
+    const bare = html`<label class="check"><input type="checkbox" .checked=${isBare}
+      @change=${() => choose({ isBare: !isBare })} /> Picture alone</label>`;
+    return html`<div class="acts2" role="group" aria-label="Embed">
+      ${this.#copier('btn', 'embed', this.#embed())}
+      <span class="seg" role="group" aria-label="Theme of the embed"
+        >${themeButton('dark')}${themeButton('light')}</span>
+      ${hasPicture ? bare : nothing}</div>`;
   }
 
   #files(): TemplateResult {
