@@ -19,7 +19,7 @@ async function fill({ playground }, actions) {
 }
 
 /** Runs in the page. Presses a button, and returns the milliseconds until the page shows a text. */
-async function timePress({ shadowRoot }, [label, text]) {
+export async function timePress({ shadowRoot }, [label, text]) {
   const buttons = [...shadowRoot.querySelectorAll('button')];
   const began = performance.now();
   buttons.find((one) => one.textContent.trim().startsWith(label)).click();

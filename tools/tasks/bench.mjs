@@ -41,6 +41,7 @@ const BENCHMARKS = {
   'live-start': { needs: [ensurePage], flags: ['browser', 'nodes'] },
   'live-recovery': { needs: [ensurePage] },
   whiteboard: { needs: [ensurePage] },
+  'whiteboard-data': { needs: [ensurePage] },
   hundred: { needs: [ensurePage], flags: ['baseline', 'runs', 'nodes'] },
   gossip: { needs: [ensurePage], flags: ['nodes'] },
   cloudflare: { needs: [ensureQuickPage] },

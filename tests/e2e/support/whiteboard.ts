@@ -91,7 +91,7 @@ export class Whiteboard {
   }
 
   /** Presses a button of the ring's controls. */
-  async press(name: string): Promise<void> {
+  async press(name: string | RegExp): Promise<void> {
     await this.show('Ring');
     await this.click(this.button(name));
   }
@@ -146,6 +146,22 @@ export class Whiteboard {
     const cells = await row.getByRole('cell').allTextContents();
     const marks = cells.map((cell, i) => [nodes[i], cell.trim()]);
     return Object.fromEntries(marks.filter(([, mark]) => mark));
+  }
+
+  /** Returns the counts below a row of bars, by node. */
+  async bars(name: 'all keys' | 'reads'): Promise<Record<string, number>> {
+    await this.show('Stores');
+    const nodes = await this.table.locator('thead .node-tag').allTextContents();
+    const header = this.page.getByRole('rowheader', { name, exact: true });
+    const row = this.table.getByRole('row').filter({ has: header });
+    const cells = await row.getByRole('cell').allTextContents();
+    return Object.fromEntries(cells.map((cell, i) => [nodes[i], Number(cell)]));
+  }
+
+  /** Presses a button of the controls for many keys. */
+  async pressData(name: string): Promise<void> {
+    await this.show('Stores');
+    await this.click(this.button(name, this.page.getByRole('group', { name: 'Data' })));
   }
 
   /** Checks the selected key's cards on the ring, and its row, against the nodes' stores. */

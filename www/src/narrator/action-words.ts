@@ -179,7 +179,13 @@ export function down(
 export function partition({ from, to, isOneWay }: Of<'partition'>): string {
   if (from.length === 0 || to.length === 0)
     return 'One side of the network partition has no member left.';
-  if (isOneWay) return `The network drops all messages from ${nodeList(from)} to ${nodeList(to)}.`;
+  if (isOneWay) {
+    const senders = nodeList(from);
+    return (
+      `The network drops all messages from ${senders} to ${nodeList(to)}. ` +
+      `${withVerb(from, 'still hears', 'still hear')} the other side, but no call of ${senders} gets a reply from there.`
+    );
+  }
   const [fewer, more] = from.length <= to.length ? [from, to] : [to, from];
   return (
     `A network partition separates ${nodeList(fewer)} from ${nodeList(more)}. ` +
@@ -241,7 +247,7 @@ export function membership(
   const change = `${markNode(node)} ${is === 'join' ? 'joins' : 'leaves'} the ring${where}`;
   if (shortfall) {
     const { members, n } = shortfall;
-    return `${change}. With ${count(members, 'node')}, each key has only ${count(members, 'replica')} instead of N = ${n}, and an R or W above ${members} fails.`;
+    return `${change}. With ${count(members, 'node')}, each key has only ${count(members, 'replica')} instead of N = ${n}. Once ${markNode(node)} has stopped, an R or W above ${members} fails.`;
   }
   if (all) return `${change}. ${data.moves(all)}`;
   if (!moves) return `${change}.`;

@@ -10,14 +10,18 @@ import type { Delay, Of, ReturnedItem } from './statements';
 
 /** Returns for whom a request has waited, if that was a slow node or one that was replaced. */
 export function delayOf({ run }: RingPort, request: OpView): Delay | undefined {
-  const { id, via, coordinator, latency_ms: took_ms } = request;
+  const { started_ms, via, coordinator, latency_ms: took_ms } = request;
   if (!coordinator || took_ms === undefined) return undefined;
   const counted = countedAnswersOf(request, run.snap?.ring.quorum === 'sloppy');
-  const hasTimedOut = run.marks.some(({ kind, op }) => kind === 'stand-in' && op === id);
-  const timeout_ms = run.settings.replica_timeout_ms;
-  const late = counted.filter(
-    (it) => it.stands_in_for && it.at_ms - request.started_ms > timeout_ms,
+  const hasTimedOut = run.marks.some(
+    ({ kind, node, at_ms }) =>
+      kind === 'stand-in' &&
+      node === run.nodeIndex(coordinator) &&
+      at_ms > started_ms &&
+      at_ms < started_ms + took_ms,
   );
+  const timeout_ms = run.settings.replica_timeout_ms;
+  const late = counted.filter((it) => it.stands_in_for && it.at_ms - started_ms > timeout_ms);
   if (hasTimedOut && late.length > 0) {
     const nodes = late.flatMap(({ stands_in_for }) => stands_in_for ?? []);
     return {

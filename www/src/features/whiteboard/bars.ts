@@ -1,7 +1,6 @@
 /** The table's rows for many keys: how many each node stores, and how many reads it has answered. */
 
 import { html, nothing, type TemplateResult } from 'lit';
-import { figure } from '../../state/text';
 import { barIcon } from '../../ui/bars';
 import { markKey } from '../../ui/mark-key';
 import { gainOf } from '../../ui/ring/transfers';
@@ -53,7 +52,7 @@ export function dotsKey(board: Board): TemplateResult | typeof nothing {
   const { health: report, ring } = board.ring.run.snap ?? {};
   if (!board.showsData || !report || !ring) return nothing;
   const entries = stateEntries({ report, n: ring.n, noun: 'key' });
-  const total = entries.reduce((sum, { count = 0 }) => sum + count, 0);
-  return html`<div class="board-dots-key" title="The ring has a dot for each of its ${figure(total)} keys, in the colour of its first replica"
-    >${markKey(entries)}</div>`;
+  const former = board.moves?.waiting === 0 ? ' Dashed bar: before.' : '';
+  return html`<div class="board-dots-key">${markKey(entries)}
+    <p>Dot’s colour: its first replica.${former}</p></div>`;
 }

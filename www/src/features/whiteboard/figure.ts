@@ -66,6 +66,11 @@ export class BoardFigure extends RingFigure {
     return pauseOf(this.board.ring)?.hidesKeys ? 'none' : 'copies';
   }
 
+  /** The dots need the room of the walk's numbers. */
+  protected override get showsWalk(): boolean {
+    return !this.board.showsData;
+  }
+
   protected override get standsAtTokens(): boolean {
     return true;
   }
@@ -149,9 +154,11 @@ export class BoardFigure extends RingFigure {
 
   #gossip(g: Geometry): unknown {
     const { run, exchanges } = this.board.ring;
+    // Otherwise gossip would be taken for a transfer.
+    const fullOpacity = GOSSIP_OPACITY * (this.#transfers?.routes.length ? 0.4 : 1);
     const arrows = exchanges.flatMap(({ id, from, to, age_ms }) => {
       const ends = { from: run.nodeIndex(from), to: run.nodeIndex(to) };
-      const opacity = GOSSIP_OPACITY * Math.max(0.2, 1 - age_ms / EXCHANGE_MS);
+      const opacity = fullOpacity * Math.max(0.2, 1 - age_ms / EXCHANGE_MS);
       if (ends.from < 0 || ends.to < 0) return [];
       // Nothing tells whether an exchange has reached a node that does not report.
       return stateWord(run.frame.nodeState(ends.to)) === 'unknown' ? [] : { id, ...ends, opacity };

@@ -90,13 +90,15 @@ export function storesTable(board: Board): TemplateResult {
   };
   const used = new Set(rows.flatMap(({ cells }) => [...cells.values()]));
   const legend = (Object.keys(ICONS) as Cell[]).filter((state) => used.has(state));
+  const bars = barRows(board, nodes);
+  // A phone has room for only two rows below the controls for many keys.
+  const hasBarsFirst = ui.isPhone && board.showsData;
   return html`<section class="board-panel">
-    <h2 id="board-stores">Who stores what</h2>
+    <h2 id="board-stores" class=${hasBarsFirst ? 'unseen' : ''}>Who stores what</h2>
     <div class="board-scroll"><table aria-labelledby="board-stores"
         class="board-stores ${nodes.length > (board.showsData ? BARS_NARROW_MAX : NARROW_MAX) ? 'is-wide' : ''}" .style=${`--nodes:${nodes.length}`}>
       <thead><tr><th scope="col"><span class="unseen">Key</span></th>${nodes.map(heading)}</tr></thead>
-      <tbody>${repeat(rows, ({ key }) => key, row)}</tbody>
-      <tfoot>${barRows(board, nodes)}</tfoot></table></div>
+      <tbody>${hasBarsFirst ? bars : nothing}${repeat(rows, ({ key }) => key, row)}${hasBarsFirst ? nothing : bars}</tbody></table></div>
     <ul class="board-legend" aria-hidden="true"
       >${legend.map((state) => html`<li>${ICONS[state]} ${state}</li>`)}</ul>
     ${dotsKey(board)}</section>`;

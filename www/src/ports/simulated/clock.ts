@@ -50,6 +50,8 @@ export class SimulatedClock implements RingClock {
   /** A speed that is chosen on the timeline applies until the next action. */
   #isManual = false;
   #isPacing = false;
+  /** How many actions are under way. */
+  #actions = 0;
   readonly #consequences: Lookup<Consequences>;
 
   constructor(private readonly app: Deps) {
@@ -87,11 +89,22 @@ export class SimulatedClock implements RingClock {
     this.app.playback.play();
   }
 
-  /** Keeps an action during a pause from starting the clock, and gives it an instant of its own. */
-  async beforeAction(): Promise<void> {
+  /**
+   * Gives an action an instant of its own, and keeps it from ending a pause. Time stands still
+   * until the action's messages are known, because one frame of real time could outlast them.
+   */
+  async perform<T>(action: () => Promise<T>): Promise<T> {
     this.#isManual = false;
-    if (this.pace.is === 'paused') await this.pause();
-    await this.app.playback.advance(this.app.run.frame.now + ROUNDING_MS);
+    this.#actions += 1;
+    this.#update();
+    try {
+      if (this.pace.is === 'paused') await this.pause();
+      await this.app.playback.advance(this.app.run.frame.now + ROUNDING_MS);
+      return await action();
+    } finally {
+      this.#actions -= 1;
+      this.#update();
+    }
   }
 
   async nextHop(): Promise<void> {
@@ -131,7 +144,7 @@ export class SimulatedClock implements RingClock {
     const isNew = pace.is !== this.#pace.is;
     this.#isPacing = true;
     this.#pace = pace;
-    playback.player.temporaryRate = rate;
+    playback.player.temporaryRate = this.#actions > 0 ? 0 : rate;
     if (isNew) ui.changed();
   };
 

@@ -44,12 +44,13 @@ const KINDS: readonly OpKind[] = ['put', 'get', 'delete'];
 
 const questionName = (key: string): string => `key ${key}`;
 
-const ports = new WeakMap<App, SimulatedPort>();
+/** By run, because the page's parts hold different copies of the app. */
+const ports = new WeakMap<App['run'], SimulatedPort>();
 
 /** Returns the one port of a page, whichever screen asks first. */
 export function simulatedPort(app: App): SimulatedPort {
-  const port = ports.get(app) ?? new SimulatedPort(app);
-  ports.set(app, port);
+  const port = ports.get(app.run) ?? new SimulatedPort(app);
+  ports.set(app.run, port);
   return port;
 }
 
@@ -318,8 +319,7 @@ export class SimulatedPort implements RingPort {
     if (!first) return '';
     // In a lesson, a command may begin a detour.
     if (!isWhiteboard(this.app)) return actions.act(first, further);
-    await this.clock.beforeAction();
-    const id = await actions.command(first, further, 'visitor');
+    const id = await this.clock.perform(() => actions.command(first, further, 'visitor'));
     if (pauseOf(this.app)) this.clock.play();
     return id;
   }

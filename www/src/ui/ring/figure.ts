@@ -194,6 +194,10 @@ export class RingFigure {
     return false;
   }
 
+  protected get showsWalk(): boolean {
+    return !this.hasInnerMarks;
+  }
+
   protected get labelling(): Labelling {
     return 'all';
   }
@@ -397,7 +401,7 @@ export class RingFigure {
       ${isOverview ? shop?.belowNodes(g) : drawCuts(g, ring.cuts ?? [])}
       ${onEachRing(g, (one) => drawCuts(one, ring.clogs ?? [], 'clog'))}
       ${snap.health && !g.split && !(ui.spotlight && view) ? this.#marks?.draw(g, snap.health, { isDimmed: isOverview && view !== null, circled: shop?.circledKeys }) : nothing}
-      ${view && !g.onCircle && !this.hasInnerMarks ? onEachRing(g, (one) => drawWalk(one, view, ring.n)) : nothing}
+      ${view && !g.onCircle && this.showsWalk ? onEachRing(g, (one) => drawWalk(one, view, ring.n)) : nothing}
       ${nodes.map((node, i) => this.#drawNode(g, node, hit, this.tabStop === i))}
       ${drawNumbers(g, numbers)}
       ${this.#beliefs(g, beliefs, holdersOutside(g, stacks))}

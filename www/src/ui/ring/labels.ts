@@ -34,12 +34,16 @@ const readable = (value: Version['value']): string =>
     ? '(binary)'
     : valueText(value) || '(empty)';
 
+/** Among many keys, "empty" would be taken for the whole node. */
+const hasManyKeys = ({ snap }: RunView): boolean => (snap?.health?.keys.length ?? 0) > 100;
+
 /** `detail` returns the line below a value, if it has one. */
 function valueLines<V extends Pick<Version, 'value'>>(
   versions: readonly V[],
   detail: (version: V) => string | undefined = () => undefined,
+  none = 'empty',
 ): Line[] {
-  if (versions.length === 0) return [{ kind: 'datum', text: 'empty' }];
+  if (versions.length === 0) return [{ kind: 'datum', text: none }];
   if (versions.length > VERSIONS_MAX)
     return [{ kind: 'datum', text: `${versions.length} versions` }];
   return versions.flatMap((version): Line[] => {
@@ -197,7 +201,7 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
           ? [UNKNOWN]
           : isShop(run) && isShopCart(view.key)
             ? cartLines(versions, clocks)
-            : valueLines(versions, details)),
+            : valueLines(versions, details, hasManyKeys(run) ? 'no copy' : undefined)),
         ...remark(clocks ? laterActor(versions, run.nodeName(node)) : ''),
         ...remark(olderHints(copy)),
         ...remark(medium ? { memory: '◌ only in memory', disk: '● on disk' }[medium] : ''),

@@ -112,9 +112,11 @@ export function drawTransfers(
   taken: Box[],
 ) {
   const small = Math.max(11, size * 0.75);
+  // With many tokens, the nodes stand inside the ring.
+  const hasRoom = g.onCircle || g.orbit - g.disc > 3.2 * size;
   return svg`${routes.map(({ from, to }) => drawEdge(g, from, to, 'transfer'))}
     ${routes.map((route) => drawCargo(g, route, small, taken))}
-    ${total ? drawCount(...total, size) : nothing}`;
+    ${total && hasRoom ? drawCount(...total, size) : nothing}`;
 }
 
 function drawCargo(g: Geometry, route: Route, size: number, taken: Box[]): SVGTemplateResult[] {

@@ -1,0 +1,154 @@
+import { expect, test } from 'vitest';
+import type { Command } from '../../engine/actions';
+import { plainText } from '../../state/node-marks';
+import { repairsOff } from '../../state/switches';
+import { NEW_WHITEBOARD, restoreWhiteboard } from '../../state/whiteboard-runs';
+import { type OpenBoard, openBoard } from './test-support';
+
+async function act(tab: OpenBoard, command: Command, ms = 1000): Promise<void> {
+  await tab.board.act([command]);
+  await tab.wait(ms);
+}
+
+async function boardWith(settings: object): Promise<OpenBoard> {
+  const tab = await openBoard();
+  const config = { ...NEW_WHITEBOARD.config, ...settings };
+  await restoreWhiteboard(tab.app, { ...NEW_WHITEBOARD, config }, 1000);
+  return tab;
+}
+
+const happened = ({ board }: OpenBoard): string[] =>
+  board.happened.map(({ text }) => plainText(text));
+
+async function leaveHint(tab: OpenBoard): Promise<void> {
+  await tab.send('Ann', 'put');
+  await act(tab, { crash: { node: 'C' } });
+  await tab.send('Ann', 'put', { value: 'eggs' });
+}
+
+async function loseHint(tab: OpenBoard): Promise<void> {
+  await leaveHint(tab);
+  await act(tab, { crash: { node: 'D', disk: 'lose' } });
+  expect(tab.caption()).toBe(
+    'D is down and has lost its disk. Its hint of cart:ann for C is gone.',
+  );
+  await act(tab, { restart: { node: 'C' } }, 30_000);
+}
+
+test('a handoff has one sentence, and waits while it is switched off', async () => {
+  const tab = await openBoard();
+  await act(tab, { switch: { hinted_handoff: false } });
+  await act(tab, { switch: { anti_entropy: false } });
+  await leaveHint(tab);
+  await act(tab, { heal: {} }, 30_000);
+  expect(repairsOff(tab.app.run)).toEqual(['hinted_handoff', 'anti_entropy']);
+  expect(tab.caption()).toMatch(/D has yet to deliver .*\. Hinted handoff is off\.$/);
+  await act(tab, { switch: { hinted_handoff: true } });
+  const handoff = 'Hinted handoff: D delivered its hint of cart:ann to C.';
+  expect(tab.caption()).toBe(handoff);
+  expect(happened(tab).slice(0, 2)).toEqual([handoff, 'The nodes switch hinted handoff on.']);
+});
+
+test('a mechanism that the settings disable counts as off', async () => {
+  const tab = await boardWith({ read_repair: false });
+  expect(repairsOff(tab.app.run)).toEqual(['read_repair']);
+});
+
+test('after a lost hint, the caption says what could still repair the replica', async () => {
+  const tab = await openBoard();
+  await act(tab, { switch: { anti_entropy: false } });
+  await loseHint(tab);
+  expect(tab.caption()).toMatch(/no node has a hint for it\. .* stale until a read repairs it\.$/);
+  await tab.send('Bob', 'get');
+  expect(tab.caption()).toMatch(/^Bob’s read .* Read repair sends C the newer data\.$/);
+  expect(happened(tab)[0]).toMatch(/^Read repair updated C’s replica of cart:ann, from [AB]\.$/);
+  expect(happened(tab)).toContain('D’s hint of cart:ann for C was lost with its disk.');
+
+  await tab.board.go('undo');
+  await tab.settle();
+  expect(happened(tab).join()).not.toMatch(/Bob’s read|Read repair updated/);
+  await act(tab, { switch: { read_repair: false } });
+  await tab.send('Bob', 'get');
+  expect(happened(tab).join()).not.toMatch(/Read repair (sends|updated)/);
+});
+
+test('with one key in its range, anti-entropy says that the trees saved nothing', async () => {
+  const tab = await openBoard();
+  await loseHint(tab);
+  expect(tab.caption()).toMatch(
+    /^Anti-entropy repaired C’s replica of cart:ann\. [AB] sent the range’s only key, so/,
+  );
+});
+
+test('a lost replica and its refill are named', async () => {
+  const tab = await openBoard();
+  await tab.send('Ann', 'put');
+  await act(tab, { crash: { node: 'B', disk: 'lose' } });
+  expect(tab.caption()).not.toContain('hint');
+  await act(tab, { restart: { node: 'B' } }, 60_000);
+  expect(happened(tab)[0]).toMatch(
+    /^B refilled its replica of cart:ann by anti-entropy, from [AC]/,
+  );
+  expect(happened(tab)).toContain('B’s replica of cart:ann was lost with its disk.');
+});
+
+test('the replicas that collect a tombstone are named once each', async () => {
+  const tab = await boardWith({ reap_after_ms: 60_000 });
+  await tab.send('Ann', 'put');
+  await tab.send('Ann', 'delete');
+  for (let i = 0; i < 6; i++) await tab.wait(60_000);
+  const collectors = happened(tab).flatMap(
+    (text) => /^(.*) garbage-collected the tombstone/.exec(text)?.[1]?.match(/[A-Z]/g) ?? [],
+  );
+  expect(collectors.sort()).toEqual(['A', 'B', 'C']);
+});
+
+test('under last write wins, only a slow clock is blamed for a lost write', async () => {
+  const tab = await boardWith({ versioning: 'last-write-wins' });
+  await tab.send('Ann', 'put');
+  await tab.send('Bob', 'put');
+  expect(tab.caption()).toMatch(/^Bob’s write of cart:ann succeeded.* The later timestamp wins\.$/);
+  await act(tab, { skew: { node: 'B', ms: -60_000 } });
+  await tab.send('Ann', 'put');
+  await tab.send('Bob', 'put');
+  expect(tab.caption()).toBe(
+    'Bob’s write was acknowledged, but it is lost. B’s clock is behind, so its timestamp, 11:59:11.00, is older than that of Ann’s “milk”, 12:00:08.00, which stays.',
+  );
+});
+
+test('the caption says for whom a request waited, and only if it did', async () => {
+  const tab = await openBoard();
+  await act(tab, { slow: { node: 'C', factor: 2 } });
+  await tab.send('Ann', 'put');
+  expect(tab.caption()).not.toMatch(/slow|waited/);
+  tab.board.setQuorum('w', 3);
+  await tab.send('Ann', 'put');
+  expect(tab.caption()).toMatch(/It took \d+\sms, because C is slow\./);
+  await act(tab, { crash: { node: 'C' } });
+  await tab.send('Ann', 'put');
+  expect(tab.caption()).toMatch(/A waited 250\sms for C, and then D acknowledged in its place\./);
+  await tab.wait(20_000);
+  await tab.send('Ann', 'put');
+  expect(tab.caption()).not.toContain('waited');
+});
+
+test('a merge names the removed item that came back, and no item that was only added', async () => {
+  const tab = await openBoard();
+  await tab.send('Ann', 'put', { value: 'milk, eggs, tea' });
+  await tab.send('Bob', 'get');
+  await tab.send('Ann', 'put', { value: 'milk' });
+  await tab.send('Bob', 'put', { value: 'milk, eggs, jam' });
+  await tab.send('Bob', 'get');
+  void tab.board.card('Bob').sendUnion();
+  await tab.settle();
+  await tab.wait(3000);
+  expect(tab.caption()).toMatch(/\. But “eggs” came back: Ann had removed it, another sibling/);
+});
+
+test('only a ring of fewer than N nodes is said to have too few replicas', async () => {
+  const tab = await openBoard();
+  for (const node of 'FED') await act(tab, { leave: { node } }, 30_000);
+  expect(tab.caption()).not.toContain('instead of');
+  await act(tab, { leave: { node: 'C' } }, 30_000);
+  expect(tab.caption()).toMatch(/With 2 nodes, each key has only 2 replicas instead of N\s=\s3/);
+});
