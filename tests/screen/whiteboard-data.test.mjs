@@ -130,7 +130,16 @@ class Walker {
       for (const [node, bar] of Object.entries(this.row('all keys')))
         expect(bar.former, node).toBe(former[node] ?? 0);
     };
-    return this.play(name, change, check, 60_000);
+    const gesture = async () => {
+      await change();
+      await this.page.pass(100);
+      const announced = /([\d,]+) of the [\d,]+ replicas are to move/.exec(this.caption)?.[1];
+      for (let i = 0; i < 40 && announced && this.board.moves.moved === 0; i++)
+        await this.page.pass(100);
+      const later = /([\d,]+) of the [\d,]+ replicas/.exec(this.caption)?.[1];
+      if (announced) expect(later, 'the total while the replicas move').toBe(announced);
+    };
+    return this.play(name, this.board.ring.history ? gesture : change, check, 60_000);
   }
 
   async loseDisk(node) {

@@ -96,7 +96,7 @@ for (const { name, use } of SETTINGS) {
       board.takeClicks();
       const random = await chooseTokens(board, 'Random', 'With one random token per node');
       expect(ratioOf(random)).toBeGreaterThan(2.5);
-      const many = await chooseTokens(board, '64', 'With 64 tokens per node');
+      const many = await chooseTokens(board, '64', 'With 64 tokens');
       expect(ratioOf(many)).toBeLessThan(1.35);
       await board.press('Add a node');
       await expect(board.caption).toContainText('moved from A, B, C, D, E and F to G', SLOW);
@@ -116,7 +116,7 @@ for (const { name, use } of SETTINGS) {
       await board.type('Ann', 'Key', 'cart:7');
       await board.send('Ann', 'Get', 'Ann’s read of cart:7 returned');
       await expectHot(board);
-      await chooseTokens(board, '64', 'With 64 tokens per node');
+      await chooseTokens(board, '64', 'With 64 tokens');
       await expectHot(board);
       await expectShown(board, 11, 5);
     });

@@ -130,11 +130,15 @@ export function saved(statement: Of<'saved'>, names: Names): string {
     delay,
     copiesText(copies, request.kind === 'delete' ? 'its tombstone' : 'it'),
     siblings > 1 && `The key now has ${siblings} concurrent versions, or siblings.`,
+    siblings > 1 &&
+      statement.isTruncated &&
+      'A vector clock was truncated, so an older version can look concurrent.',
     siblings === 1 && replaced > 1 && `It replaces the ${replaced} siblings.`,
   );
 }
 
-export function read({ request, responders, updated, delay }: Of<'read'>, names: Names): string {
+export function read(statement: Of<'read'>, names: Names): string {
+  const { request, responders, updated, delay, fallbacks = [] } = statement;
   const { versions, stale } = request;
   const isEmpty = versions.every(({ deleted }) => deleted);
   const hasSiblings = !isEmpty && versions.length > 1;
@@ -147,6 +151,8 @@ export function read({ request, responders, updated, delay }: Of<'read'>, names:
     `${subject} returned ${isEmpty ? 'nothing' : value}${source} (${quorumText(request.kind, request.need)}).`,
     delayText(delay, 'responded'),
     stale && 'That is stale: it misses a write that had already succeeded.',
+    fallbacks.length > 0 &&
+      `R + W > N did not help, because the sloppy quorum counted the fallback ${plural(fallbacks.length, 'node')} ${nodeList(fallbacks)}.`,
     !stale && hasSiblings && `They are concurrent, so ${clientOf(request)} must merge them.`,
     updated.length > 0 && `Read repair sends ${nodeList(updated)} the newer data.`,
   );
@@ -239,7 +245,13 @@ function moveText(names: Names, { key, from, to, isStranded }: KeyMove): string 
   return to ? `${name} gains a replica on ${markNode(to)}` : `${name} loses a replica`;
 }
 
-export function membership(
+export const membership = (statement: Of<'join' | 'leave'>, names: Names): string =>
+  sentences(
+    membershipChange(statement, names),
+    statement.hasHints && `${markNode(statement.node)} runs until it has delivered its hints.`,
+  );
+
+function membershipChange(
   { is, node, side, moves, hasOtherKeys, all, shortfall }: Of<'join' | 'leave'>,
   names: Names,
 ): string {

@@ -40,6 +40,22 @@ export function delayOf({ run }: RingPort, request: OpView): Delay | undefined {
   return nodes.length > 0 ? { is: 'slow', took_ms, nodes } : undefined;
 }
 
+/** Returns the fallback nodes through which a read has missed the latest write, although R + W > N. */
+export function fallbacksBehind({ requests, run }: RingPort, read: OpView): string[] {
+  const writes = requests.filter(
+    ({ kind, key, outcome, started_ms, latency_ms = 0 }) =>
+      kind !== 'get' &&
+      key === read.key &&
+      outcome === 'ok' &&
+      started_ms + latency_ms <= read.started_ms,
+  );
+  const write = writes.sort((one, other) => one.started_ms - other.started_ms).at(-1);
+  const { n = Infinity, quorum } = run.snap?.ring ?? {};
+  if (!read.stale || !write || write.need + read.need <= n) return [];
+  const counted = [write, read].flatMap((one) => countedAnswersOf(one, quorum === 'sloppy'));
+  return [...new Set(counted.flatMap(({ node, stands_in_for }) => (stands_in_for ? node : [])))];
+}
+
 /** Under last write wins, describes a successful write that an earlier one with a later timestamp hides. */
 export function outdatedOf(
   port: RingPort,

@@ -1,5 +1,6 @@
 /** Names the mechanism behind each change of a watched key's copies that no write has made. */
 
+import type { OpView } from '../engine/types';
 import type { KeyChange } from '../state/ring-port';
 import type { CopyMechanism, Of, Statement } from './statements';
 
@@ -54,6 +55,8 @@ export function copyStatementsOf(changes: readonly KeyChange[]): CopyStatement[]
   return all;
 }
 
+const endOf = ({ started_ms, latency_ms = 0 }: OpView): number => started_ms + latency_ms;
+
 /** Whether a change is more important than the statement about the action before it. */
 function takesCaption(
   { mechanism, change }: CopyStatement,
@@ -68,8 +71,11 @@ function takesCaption(
       return action?.is !== 'recovery' || !action.refill;
     case 'transfer':
       return action?.is !== 'join' && action?.is !== 'leave';
+    case 'anti-entropy':
+      // A read's result is told first. What happened has both.
+      return action?.is !== 'read' || change.at_ms > endOf(action.request) + TOGETHER_MS;
     default:
-      return ['anti-entropy', 'collected', 'unreported'].includes(mechanism);
+      return mechanism === 'collected' || mechanism === 'unreported';
   }
 }
 

@@ -12,10 +12,14 @@ type Names = Pick<RunView, 'keyName'>;
 const failures = ({ failed, requests }: BatchProgress, noun: string): string =>
   failed > 0 ? `${figure(failed)} of the ${count(requests, noun)} failed. ` : '';
 
+const nodeNoun = ({ isOfRunning }: Spread): string => (isOfRunning ? 'running node' : 'node');
+
 /** For example "the fullest node, C, stores 72 keys: 1.5 times as many as the emptiest, A, with 48". */
-export function storedText({ most, least }: Spread): string {
-  if (most.count === least.count) return `every node stores ${count(most.count, 'key')}`;
-  const fullest = `the fullest node, ${markNode(most.node)}, stores ${count(most.count, 'key')}`;
+export function storedText(spread: Spread): string {
+  const { most, least } = spread;
+  if (most.count === least.count)
+    return `every ${nodeNoun(spread)} stores ${count(most.count, 'key')}`;
+  const fullest = `the fullest ${nodeNoun(spread)}, ${markNode(most.node)}, stores ${count(most.count, 'key')}`;
   const emptiest = `the emptiest, ${markNode(least.node)},`;
   if (least.count === 0) return `${fullest}, and ${emptiest} stores none`;
   const ratio = most.count / least.count;
@@ -25,7 +29,10 @@ export function storedText({ most, least }: Spread): string {
 export function fill({ batch, stored }: Of<'fill'>): string {
   const keys = `${addedKey(batch.from)} to ${addedKey(batch.to)}`;
   if (isUnderWay(batch)) return `A client writes the keys ${keys}.`;
-  const outcome = failures(batch, 'write') || `The ring stores ${keys}. `;
+  const outcome =
+    batch.failed > 0
+      ? `${failures(batch, 'write')}A key without an acknowledged write may be stored, but has no dot. `
+      : `The ring stores ${keys}. `;
   return stored ? `${outcome}Now ${storedText(stored)}.` : outcome.trim();
 }
 
@@ -43,8 +50,9 @@ export function reads({ batch, answered, hot }: Of<'reads'>, names: Names): stri
   }
   if (!answered) return opening;
   const { most, least } = answered;
-  if (most.count === least.count) return `${opening} Every node answered ${figure(most.count)}.`;
-  return `${opening} The busiest node, ${markNode(most.node)}, answered ${figure(most.count)}, and the least busy, ${markNode(least.node)}, ${figure(least.count)}.`;
+  if (most.count === least.count)
+    return `${opening} Every ${nodeNoun(answered)} answered ${count(most.count, 'read')}.`;
+  return `${opening} The busiest ${nodeNoun(answered)}, ${markNode(most.node)}, answered ${count(most.count, 'read')}, and the least busy, ${markNode(least.node)}, ${figure(least.count)}.`;
 }
 
 const nodesIn = (routes: readonly ReplicaMoves[], end: 'from' | 'to'): string[] =>

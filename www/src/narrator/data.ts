@@ -5,16 +5,20 @@ import type { BatchProgress, ReplicaMoves, RunAction } from '../engine/types';
 import type { RingPort } from '../state/ring-port';
 import type { Moves, Spread, Statement } from './statements';
 
-/** Returns the members with the highest and the lowest count, unless some member's is unknown. */
+/** Returns the running members with the highest and the lowest count, unless one is unknown. */
 function spreadOf(
   port: RingPort,
   countOf: (node: string) => number | undefined,
 ): Spread | undefined {
-  const members = port.run.snap ? membersIn(port.run.snap.ring) : [];
+  const { snap } = port.run;
+  const isDown = (node: string): boolean => snap?.state.nodes[node]?.state === 'crashed';
+  const members = snap ? membersIn(snap.ring).filter((node) => !isDown(node)) : [];
   const loads = members.map((node) => ({ node, count: countOf(node) ?? NaN }));
   loads.sort((one, other) => other.count - one.count);
   const [most, least] = [loads[0], loads.at(-1)];
-  return most && least && loads.every(({ count }) => count >= 0) ? { most, least } : undefined;
+  return most && least && loads.every(({ count }) => count >= 0)
+    ? { most, least, isOfRunning: snap !== null && membersIn(snap.ring).some(isDown) }
+    : undefined;
 }
 
 export const storedSpreadOf = (port: RingPort): Spread | undefined =>

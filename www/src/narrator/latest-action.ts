@@ -12,7 +12,7 @@ import { isOfWorkload } from '../state/request-names';
 import type { RingPort } from '../state/ring-port';
 import { repairsOff } from '../state/switches';
 import { hasMade, includes } from '../state/versions';
-import { delayOf, outdatedOf, returnedBy, unhintedStaleKeys } from './causes';
+import { delayOf, fallbacksBehind, outdatedOf, returnedBy, unhintedStaleKeys } from './causes';
 import { batchStatement, latestBatchOf, movesOf, refillOf } from './data';
 import { partitionOf } from './key-state';
 import { pendingOf } from './pending';
@@ -111,7 +111,9 @@ class LatestAction {
     const sent = repairs.flatMap(({ key, peer }) => (key === request.key ? (peer ?? []) : []));
     const updated = unique(sent).map((node) => this.port.run.nodeName(node));
     const delay = delayOf(this.port, request);
-    return { is: 'read', request, responders: this.#responders(request), updated, delay };
+    const fallbacks = fallbacksBehind(this.port, request);
+    const responders = this.#responders(request);
+    return { is: 'read', request, responders, updated, delay, fallbacks };
   }
 
   #saved(request: OpView, view: KeyView, facts: Facts): Statement {
@@ -131,6 +133,7 @@ class LatestAction {
       discarded: this.#discardedSince(request.started_ms).filter(({ key }) => key === request.key),
       delay: delayOf(this.port, request),
       returned: returnedBy(this.port, request),
+      isTruncated: this.#eventsSince('clock-cut', 0).some(({ key }) => key === request.key),
     };
   }
 
@@ -175,7 +178,10 @@ class LatestAction {
         const members = membersIn(ring).length;
         const shortfall = members < ring.n ? { members, n: ring.n } : undefined;
         const all = movesOf(this.port, action);
-        return { is: kind, node, side, moves: this.#moves(), hasOtherKeys, all, shortfall };
+        const hints = kind === 'leave' && this.#isUp(node) && this.snap.state.nodes[node]?.hints;
+        const hasHints = hints ? hints.length > 0 : false;
+        const moves = this.#moves();
+        return { is: kind, node, side, moves, hasOtherKeys, all, shortfall, hasHints };
       }
     }
     const [event] = this.#eventsSince('fault', from_ms);
@@ -211,6 +217,9 @@ class LatestAction {
     const outage = actions.findLast(
       (one) => node && one.fault && one.to_ms === from_ms && one.nodes.includes(node),
     );
+    // A write that is still looking for a fallback node may yet leave a hint.
+    const isSettled = (key: string): boolean =>
+      !this.snap.ops.some((op) => op.key === key && op.kind !== 'get' && this.#isInFlight(op, now));
     const deliveries = this.#eventsSince('hint-delivered', outage?.from_ms ?? from_ms);
     return {
       is: 'recovery',
@@ -226,7 +235,7 @@ class LatestAction {
           : [],
       ),
       discarded: this.#discardedSince(from_ms),
-      unhinted: node ? unhintedStaleKeys(this.port, node) : [],
+      unhinted: node ? unhintedStaleKeys(this.port, node).filter(isSettled) : [],
       off: repairsOff(run),
       refill: node ? this.#refill(node) : undefined,
     };

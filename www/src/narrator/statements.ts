@@ -144,7 +144,10 @@ export interface ReturnedItem {
 }
 
 /** The nodes with the highest and the lowest count of something. */
-export type Spread = Record<'most' | 'least', { node: string; count: number }>;
+export type Spread = Record<'most' | 'least', { node: string; count: number }> & {
+  /** Whether it leaves out members that are down. */
+  isOfRunning: boolean;
+};
 
 export type Moves = Rebalancing;
 
@@ -215,9 +218,19 @@ type RequestStatement =
       discarded: LostWrite[];
       delay?: Delay;
       returned: ReturnedItem[];
+      /** Whether some vector clock of the key has been truncated. */
+      isTruncated?: boolean;
     }
   /** Read repair has sent the newer data to the `updated` nodes. */
-  | { is: 'read'; request: OpView; responders: string[]; updated: string[]; delay?: Delay }
+  | {
+      is: 'read';
+      request: OpView;
+      responders: string[];
+      updated: string[];
+      delay?: Delay;
+      /** If it is stale although R + W > N: the fallback nodes that have counted in either quorum. */
+      fallbacks?: string[];
+    }
   /** What has become of a request, or else of a key's copies. */
   | { is: 'account'; facts: Facts };
 
@@ -264,6 +277,8 @@ type ActionStatement =
       all?: Moves;
       /** Set if fewer than N members are left. */
       shortfall?: { members: number; n: number };
+      /** Whether a leaving node still has hints to deliver. */
+      hasHints?: boolean;
     }
   /** A class's ring at rest. `phone` is a replica that can be locked. */
   | { is: 'class'; devices: number; replicas: string[]; phone?: string; isEmpty: boolean }

@@ -46,11 +46,23 @@ test.each([1, 2, 3, 4, 5, 6])('board %i: the lesson’s verdict is the teacher�
   expect(await verdictOf(await atQuestion(draft))).toBe(draft.steps.at(-1).truth);
 });
 
-test('the lesson’s whiteboard has the board’s actions so far, and its R and W', async () => {
+test('the lesson’s whiteboard has the board’s actions so far, its R and W, and its cards', async () => {
   const app = await atQuestion(await staleRead().draft());
   await copyRun(app);
   expect(JSON.parse(app.run.kept).script).toHaveLength(3);
-  expect(choicesOf(app.ui)).toMatchObject({ r: 1, w: 1 });
+  expect(choicesOf(app.ui)).toMatchObject({
+    r: 1,
+    w: 1,
+    drafts: { Ann: { value: 'milk, eggs', via: 'A' }, Bob: { key: 'cart:ann', via: 'C' } },
+  });
+});
+
+test('the lesson’s whiteboard has the R of the open question, and not of an earlier read', async () => {
+  const board = new PlayedBoard();
+  for (const r of [1, 3]) board.act({ get: { key: 'cart:ann', via: 'A', r } });
+  const app = await atQuestion(await board.draft());
+  await copyRun(app);
+  expect(choicesOf(app.ui).r).toBe(3);
 });
 
 test('a question stays open, although its request followed a fault on a paused board', async () => {

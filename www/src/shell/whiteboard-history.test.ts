@@ -189,7 +189,8 @@ test.each([1, 2, 3, 4])(
         past.length > 0,
         future.length > 0,
       ]);
-      // What the browser keeps is what the stage has.
+      // Unless something can be redone, the browser keeps what the stage has.
+      if (history.can('redo')) continue;
       const stored = storedBoards().find(({ id }) => id === history.storedAs?.id);
       if (stored) expect(stored.file.script).toEqual(stateOf(tab).scenario.script);
       else expect(stateOf(tab).scenario.script).toEqual([]);
@@ -260,6 +261,8 @@ test('no board replaces another: neither Start over, nor a new whiteboard, nor a
   nameBoard(stored.id, ' Monday ');
   const second = await tabWith((app) => openBoardFile(app, stored.file, stored));
   await second.send('Ann', 'put', { key: 'pear' });
+  first.engine.history.storeMoment();
+  expect(keys()).toEqual(['apple,pear']);
   await first.send('Ann', 'put', { key: 'plum' });
   first.engine.history.storeMoment();
   expect(keys()).toEqual(['apple,pear', 'apple,plum']);
@@ -281,6 +284,34 @@ test('no board replaces another: neither Start over, nor a new whiteboard, nor a
   await first.send('Ann', 'put', { key: 'date' });
   copyBoard(first.engine.history.storedAs.id);
   expect(keys()).toEqual(['apple,pear', 'apple,plum', 'fig,date', 'fig,date', 'lime']);
+});
+
+test('Undo and a rewind take nothing from the stored board, until the next action', async () => {
+  const tab = await newTab();
+  const stored = () => {
+    tab.engine.history.storeMoment();
+    const [{ file }] = storedBoards();
+    return keysOf({ script: file.script.filter(({ at_ms }) => at_ms <= file.board.at_ms) });
+  };
+  for (const key of ['apple', 'pear']) await tab.send('Ann', 'put', { key });
+  await tab.app.playback.seek(0);
+  expect(stored()).toEqual(['apple', 'pear']);
+  await go(tab, 'undo');
+  expect(stored()).toEqual(['apple', 'pear']);
+  await tab.send('Ann', 'put', { key: 'plum' });
+  expect(stored()).toEqual(['apple', 'plum']);
+});
+
+test('a write whose context a replay takes away gets none of another key', async () => {
+  const tab = await newTab();
+  await tab.send('Ann', 'put', { key: 'apple' });
+  await tab.board.act([{ crash: { node: 'B' } }, { crash: { node: 'C' } }]);
+  await tab.send('Ann', 'put', { key: 'cart:ann' });
+  await tab.send('Ann', 'put', { key: 'cart:ann' });
+  const contextOfLast = () => JSON.parse(tab.app.run.kept).script.at(-1).put.context;
+  expect(contextOfLast()).toBeDefined();
+  await tab.engine.history.replay({ config: { ...tab.app.run.source.config, quorum: 'strict' } });
+  expect(contextOfLast()).toBeUndefined();
 });
 
 test('a full storage is reported, deletes nothing, and takes the board once it has room', async () => {

@@ -102,6 +102,21 @@ function quorumsAt(script: Script, now_ms: number): Pick<Choices, 'r' | 'w'> {
   return { r: read?.get?.r ?? undefined, w: (write?.put ?? write?.delete)?.w ?? undefined };
 }
 
+/** Returns the cards as they stand before each client's next request, or else after its last. */
+function draftsAt(script: Script, now_ms: number): Choices['drafts'] {
+  const drafts: Choices['drafts'] = {};
+  const hasNext = new Set<string>();
+  for (const entry of script) {
+    const { put, get, delete: erase } = entry as Command;
+    const { client, key, via } = put ?? get ?? erase ?? {};
+    if (!client || !key || hasNext.has(client)) continue;
+    const value = typeof put?.value === 'string' ? put.value : (drafts[client]?.value ?? '');
+    drafts[client] = { key, value, via: via ?? '' };
+    if (entry.at_ms > now_ms) hasNext.add(client);
+  }
+  return drafts;
+}
+
 const NOTES = {
   figure: 'This is a new whiteboard, because the lesson’s figure has no ring to copy.',
   question:
@@ -121,8 +136,11 @@ export async function copyRun(app: Deps & Pick<App, 'guide' | 'past'>): Promise<
     whole: { scenario, at_ms: run.frame.now },
   };
   let board = continuation(app, { ...ring, title: NEW_WHITEBOARD.title, until_ms: UNTIL_MS_MAX });
-  // A lesson that was made of a board has that board's R and W only in its requests.
-  if (detours) Object.assign(board.choices, quorumsAt(scenario.script ?? [], run.frame.now));
+  // A lesson that was made of a board has that board's R, W and cards only in its requests.
+  if (detours) {
+    const [script, { now }] = [scenario.script ?? [], run.frame];
+    board.choices = { ...quorumsAt(script, now), drafts: draftsAt(script, now) };
+  }
   let pause: OpeningPause = {};
   if (FIGURES.includes(view)) {
     board = { ...board, scenario: NEW_WHITEBOARD, at_ms: 0, key: '' };

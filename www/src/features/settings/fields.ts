@@ -88,7 +88,7 @@ export const GROUPS: Record<string, Field[]> = {
   Versions: [
     field('versioning', 'versioning', {
       labels: {
-        'vector-clock': 'a vector clock per version',
+        'vector-clock': 'a vector clock per version (the paper)',
         'record-clock': 'a vector clock per record',
         dotted: 'dotted version vectors',
         'last-write-wins': 'last write wins',

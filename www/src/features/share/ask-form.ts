@@ -3,6 +3,7 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
+import { ROUNDING_MS } from '../../engine/actions';
 import { tied } from '../../state/content/format';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import { urlOfRun } from '../../state/embed';
@@ -18,6 +19,9 @@ import type { ProposedStep } from './ask-steps';
 import { copy } from './clipboard';
 
 const styled = new WeakSet<ShadowRoot>();
+
+/** The teacher's words outlast the form, for as long as the board stays the same. */
+const drafts = new WeakMap<ShadowRoot, { of: string; draft: AskDraft }>();
 
 const typedIn = ({ target }: Event): string => (target as HTMLInputElement).value;
 
@@ -39,7 +43,12 @@ export class AskForm {
     if (!styled.has(page)) adopt(page, styles);
     styled.add(page);
     void this.#update(async () => {
-      this.#draft = await AskDraft.of(board.scenario, board.at_ms);
+      const { config, seed, script = [] } = board.scenario;
+      const actions = script.filter(({ at_ms }) => at_ms <= board.at_ms + ROUNDING_MS);
+      const of = JSON.stringify([config, seed, actions]);
+      const kept = drafts.get(page);
+      this.#draft = kept?.of === of ? kept.draft : await AskDraft.of(board.scenario, board.at_ms);
+      drafts.set(page, { of, draft: this.#draft });
       await this.#draft.propose();
     });
   }

@@ -63,7 +63,7 @@ function introduction({ run }: BoardReplay, key: string): Step {
     say: say(
       `This ring has ${nodes}, and stores each key on N = ${ring?.n} of them.`,
       settings && `Its settings: ${settings}.`,
-      'Watch what is done to it, and then predict.',
+      'Watch what is done to the ring, and then predict.',
     ),
     look: { view: 'ring', key },
   };

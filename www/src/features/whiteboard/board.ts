@@ -117,10 +117,13 @@ export class Board {
     // The actions may have come out differently.
     if (report.change.is !== 'action' && report.change.is !== 'quorum') this.#log.clear();
     // A replay's sentence already counts the outcome of a request that is still pending.
-    this.#tell(
-      () => historySentence(run, report, storedSpreadOf(this.ring)),
-      report.is === 'replay',
-    );
+    const tokens = this.ring.history?.tokens;
+    // The next replay opens its run before it reports.
+    const sentence = (): string | undefined =>
+      this.ring.history?.tokens === tokens
+        ? historySentence(run, report, storedSpreadOf(this.ring))
+        : undefined;
+    this.#tell(sentence, report.is === 'replay');
     if (ui.selection.tab === 'node' && !run.nodeName(ui.selection.node)) this.openNode(-1);
   }
 
@@ -296,7 +299,7 @@ export class Board {
     const { history } = this.ring;
     if (history && size !== this.quorums[name]) history.setQuorum(name, size);
     else this.#choices[name] = size;
-    this.#tell(quorumSentence(this.quorums));
+    this.#tell(quorumSentence(this.quorums, this.ring.run.snap?.ring.quorum === 'sloppy'));
   }
 
   /** Sends a card's request with the chosen R or W. An error is the card's to show. */

@@ -152,3 +152,83 @@ test('only a ring of fewer than N nodes is said to have too few replicas', async
   await act(tab, { leave: { node: 'C' } }, 30_000);
   expect(tab.caption()).toMatch(/With 2 nodes, each key has only 2 replicas instead of N\s=\s3/);
 });
+
+test.each([
+  [2, / R \+ W > N did not help, because the sloppy quorum counted the fallback node D\.$/],
+  [1, /already succeeded\.$/],
+])('a read that is stale after a write with W = %i says whether R + W > N', async (w, ending) => {
+  const tab = await openBoard();
+  await act(tab, { cut: { from: ['A', 'D'], to: ['B', 'C', 'E', 'F'] } }, 20_000);
+  tab.board.setQuorum('w', w);
+  await tab.send('Ann', 'put');
+  await tab.send('Bob', 'get');
+  expect(tab.caption()).toMatch(ending);
+});
+
+test('siblings after a truncated clock are called into doubt, and no others', async () => {
+  for (const clock_entries_max of [2, 10]) {
+    const tab = await boardWith({ versioning: 'vector-clock', clock_entries_max });
+    for (const via of 'ABC') await tab.send('Ann', 'put', { via, value: via });
+    expect(tab.caption().includes('truncated')).toBe(clock_entries_max === 2);
+  }
+});
+
+test('a replica whose hint is waiting is not said to lack one', async () => {
+  const tab = await openBoard();
+  await act(tab, { switch: { hinted_handoff: false, anti_entropy: false } });
+  await leaveHint(tab);
+  await act(tab, { restart: { node: 'C' } }, 30_000);
+  expect(tab.board.statement).toMatchObject({ is: 'recovery', unhinted: [] });
+});
+
+test('a join tells who received a replica, and who dropped one', async () => {
+  const tab = await openBoard();
+  await tab.send('Ann', 'put');
+  await tab.board.addNode();
+  await tab.wait(60_000);
+  expect(happened(tab).slice(0, 2)).toEqual([
+    'After a transfer, C dropped its replica of cart:ann.',
+    expect.stringMatching(/^A transfer gave G a replica of cart:ann/),
+  ]);
+});
+
+test('of very many sentences, What happened keeps the latest', async () => {
+  const tab = await openBoard();
+  await leaveHint(tab);
+  await act(tab, { restart: { node: 'C' } }, 30_000);
+  for (let i = 0; i < 32; i++) await tab.send('Ann', 'get', {}, 500);
+  await tab.send('Bob', 'get');
+  expect(happened(tab)[0]).toMatch(/^Bob’s read/);
+  expect(happened(tab).join()).not.toContain('Hinted handoff');
+});
+
+test('a kill during a fill leaves the count of failed writes in What happened', async () => {
+  const tab = await openBoard();
+  await tab.board.addKeys();
+  await tab.wait(200);
+  await act(tab, { crash: { node: 'C' } }, 10_000);
+  const dots = tab.app.run.snap?.health?.keys.length ?? 0;
+  expect(dots).toBeLessThan(120);
+  expect(happened(tab)[1]).toMatch(
+    new RegExp(
+      `^${120 - dots} of the 120 writes failed\\. .* no dot\\. Now the fullest running node`,
+    ),
+  );
+  expect(happened(tab)[1]).not.toContain(', C,');
+});
+
+test('a leaving node says that it waits for its hints', async () => {
+  const tab = await openBoard();
+  await leaveHint(tab);
+  await act(tab, { leave: { node: 'D' } }, 30_000);
+  expect(tab.caption()).toMatch(/ D runs until it has delivered its hints\.$/);
+});
+
+test('a restart during a write does not say that no node has a hint', async () => {
+  const tab = await openBoard();
+  await act(tab, { crash: { node: 'C' } });
+  await tab.send('Ann', 'put', {}, 150);
+  await act(tab, { restart: { node: 'C' } }, 10);
+  expect(tab.caption()).toMatch(/^C is back/);
+  expect(tab.caption()).not.toContain('no node has a hint');
+});

@@ -2,9 +2,11 @@
 
 import { ROUNDING_MS } from '../../engine/actions';
 import { copyStatementsOf } from '../../narrator/copy-changes';
+import { batchStatement } from '../../narrator/data';
 import { actedAt, latestActionOf } from '../../narrator/latest-action';
 import { markedSentenceOf } from '../../narrator/sentences';
 import type { Statement } from '../../narrator/statements';
+import { isUnderWay } from '../../state/added-keys';
 import type { RingPort } from '../../state/ring-port';
 
 const TOLD_MAX = 30;
@@ -14,6 +16,8 @@ export interface Told {
   at_ms: number;
   text: string;
   statement: Statement;
+  /** False while its batch of requests is under way. */
+  isFinal: boolean;
 }
 
 export class SentenceLog {
@@ -33,8 +37,16 @@ export class SentenceLog {
     if (!statement) return;
     const earlier = this.#actions.filter((one) => one.at_ms < at_ms - ROUNDING_MS / 100);
     const latest = statement.is === 'placement' ? [] : this.#told(statement, at_ms, 'action');
-    this.#actions = earlier.concat(latest).slice(-TOLD_MAX);
+    this.#actions = earlier.map(this.#withResult).concat(latest).slice(-TOLD_MAX);
   }
+
+  /** A batch can end after the next action. */
+  #withResult = (told: Told): Told => {
+    const { isFinal, at_ms } = told;
+    const { fills = [], reads } = this.ring.batches ?? {};
+    const batch = !isFinal && [...fills, reads].find((one) => one?.began_ms === at_ms);
+    return batch ? this.#told(batchStatement(this.ring, batch), at_ms, 'action') : told;
+  };
 
   /** Newest first. */
   get all(): Told[] {
@@ -47,6 +59,7 @@ export class SentenceLog {
 
   #told(statement: Statement, at_ms: number, topic: string): Told {
     const text = markedSentenceOf(statement, this.ring.run);
-    return { id: `${at_ms} ${topic}`, at_ms, text, statement };
+    const isFinal = !('batch' in statement && isUnderWay(statement.batch));
+    return { id: `${at_ms} ${topic}`, at_ms, text, statement, isFinal };
   }
 }

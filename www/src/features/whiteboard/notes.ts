@@ -49,7 +49,7 @@ function actionText(names: Names, action: Command): string {
 
 const tokensText = (choice: TokenChoice): string =>
   typeof choice === 'number'
-    ? `${choice} tokens per node`
+    ? `${choice} tokens (virtual nodes) per node`
     : `one ${choice === 'even' ? 'evenly spaced' : choice} token per node`;
 
 function changeText(names: Names, change: Change): string {
@@ -118,10 +118,13 @@ export function differenceSentence(names: Names, difference: Difference): string
   return `${subject} ${endText(after)}. Before, ${action.fill ? 'they' : 'it'} ${endText(before)}.`;
 }
 
-export function quorumSentence({ n, r, w }: Record<'n' | 'r' | 'w', number>): string {
+export function quorumSentence(
+  { n, r, w }: Record<'n' | 'r' | 'w', number>,
+  isSloppy: boolean,
+): string {
   const overlap =
     r + w > n
-      ? `R + W > N, so any R of the N replicas overlap any W of them.`
+      ? `R + W > N, so any R of the N replicas overlap any W of them.${isSloppy ? ' But a sloppy quorum counts fallback nodes too.' : ''}`
       : `R + W ≤ N, so a read can miss the latest write.`;
   return `The next requests use R = ${r} and W = ${w}. ${overlap}`;
 }

@@ -8,13 +8,13 @@ import { nodeTag } from '../../ui/node-tag';
 import { type CopyStatement, copyStatements } from '../../ui/ring/label-statements';
 import { sign } from '../../ui/sign';
 import { SMALL_RING } from '../../ui/tint';
-import { barRows, dotsKey } from './bars';
+import { barRows, barRowsOf, dotsKey } from './bars';
 import type { Board } from './board';
 import { keyLabels } from './key-labels';
 
 /** The marks of this many nodes fit beside a key's name. */
 const NARROW_MAX = 7;
-/** The same with bars, whose counts are wider than marks. */
+/** The same with bars, for counts of two digits. Longer counts leave room for one node fewer. */
 const BARS_NARROW_MAX = 6;
 
 const ICONS = {
@@ -91,12 +91,15 @@ export function storesTable(board: Board): TemplateResult {
   const used = new Set(rows.flatMap(({ cells }) => [...cells.values()]));
   const legend = (Object.keys(ICONS) as Cell[]).filter((state) => used.has(state));
   const bars = barRows(board, nodes);
+  const counts = barRowsOf(board, nodes).flatMap((one) => one.bars.map(({ count = 0 }) => count));
+  const hasLongCounts = counts.some((count) => count >= 100) || Boolean(board.ring.batches?.reads);
+  const narrowMax = board.showsData ? BARS_NARROW_MAX - Number(hasLongCounts) : NARROW_MAX;
   // A phone has room for only two rows below the controls for many keys.
   const hasBarsFirst = ui.isPhone && board.showsData;
   return html`<section class="board-panel">
     <h2 id="board-stores" class=${hasBarsFirst ? 'unseen' : ''}>Who stores what</h2>
     <div class="board-scroll"><table aria-labelledby="board-stores"
-        class="board-stores ${nodes.length > (board.showsData ? BARS_NARROW_MAX : NARROW_MAX) ? 'is-wide' : ''}" .style=${`--nodes:${nodes.length}`}>
+        class="board-stores ${nodes.length > narrowMax ? 'is-wide' : ''}" .style=${`--nodes:${nodes.length}`}>
       <thead><tr><th scope="col"><span class="unseen">Key</span></th>${nodes.map(heading)}</tr></thead>
       <tbody>${hasBarsFirst ? bars : nothing}${repeat(rows, ({ key }) => key, row)}${hasBarsFirst ? nothing : bars}</tbody></table></div>
     <ul class="board-legend" aria-hidden="true"

@@ -104,9 +104,8 @@ export class SimulatedHistory implements RingHistory {
     steps.drop(direction);
     const back = storedAs === undefined ? here : { ...here, storedAs: this.storedAs ?? null };
     steps.push(direction === 'undo' ? 'redo' : 'undo', back);
-    // Both sides of Start over are stored already, as boards of their own.
-    if (storedAs === undefined) this.#store();
-    else asked.storedAs = storedAs;
+    // Nothing is stored: the browser keeps the board with all that can be redone, until the next action.
+    if (storedAs !== undefined) asked.storedAs = storedAs;
     this.#tell({ is: direction, change });
   }
 
@@ -171,8 +170,12 @@ export class SimulatedHistory implements RingHistory {
   storeMoment = (): void => {
     const { storedAs } = this;
     if (!storedAs || !this.#seen || this.#isRestoring) return;
+    const board = valueOfRun(this.app);
+    const undone = this.#steps.peek('redo');
+    const isRewound = board.scenario.script?.some((it) => it.at_ms > board.at_ms + ROUNDING_MS);
+    if (isRewound || (undone && undone.change.is !== 'start-over')) return;
     try {
-      updateBoard(fileOf(this.app.ui, valueOfRun(this.app)), storedAs);
+      updateBoard(fileOf(this.app.ui, board), storedAs);
     } catch {
       // The stored board has all the actions.
     }
