@@ -22,15 +22,15 @@ jobs:
       # The cache is for dependencies; incremental data would double its size.
       CARGO_INCREMENTAL: 0
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           path: path with spaces
-      - uses: actions/setup-node@v6
+      - uses: actions/setup-node@v7
         with:
           node-version: ^26.15
           cache: npm
           cache-dependency-path: path with spaces/package-lock.json
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: |
             ~/.cargo/registry
@@ -54,11 +54,11 @@ jobs:
       RUSTUP_HOME: /cache/rustup
       npm_config_cache: /cache/npm
     steps:
-      - uses: actions/checkout@v6
+      - uses: actions/checkout@v7
         with:
           # The guard of the Rust API compares with a released commit.
           fetch-depth: 0
-      - uses: actions/cache@v5
+      - uses: actions/cache@v6
         with:
           path: /cache
           key: ci-${{ hashFiles('**/Cargo.lock', 'Cargo.toml', 'rust-toolchain.toml', 'package-lock.json', 'tools/provision/cargotools.mjs') }}

@@ -13,7 +13,7 @@ export const VERSIONS = {
   'cargo-deny': '0.22.3',
   'cargo-mutants': '27.1.0',
   geckodriver: '0.37.1',
-  'wasm-pack': '0.15.1',
+  'wasm-pack': '0.15.2',
 };
 
 /** They run for seconds: building them fast is worth more than their own speed. */
