@@ -42,7 +42,10 @@ function check(pattern, isKnown, select = (text) => text) {
 const prose = (text) => text.replace(BLOCKS, '').replace(/\s+/g, ' ');
 
 test('every label in bold is a whole text of the page', () => {
-  const source = sourceOf('www/src', 'www/content')
+  const code = sourceOf('www/src', 'www/content');
+  const numbers = new Map([...code.matchAll(/const (\w+) = (\d+);/g)].map((it) => it.slice(1)));
+  const source = code
+    .replace(/(?<=\w )\$\{([A-Z_]+)\}(?= \w)/g, (text, name) => numbers.get(name) ?? text)
     .replace(/\s+/g, ' ')
     .replace(/ class="[\w -]*"/g, '');
   const has = (text, ends) =>

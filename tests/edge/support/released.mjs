@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { inRoot, root } from '../../../tools/lib/paths.mjs';
 
-const RELEASED_COMMIT = '9845da1e';
+const RELEASED_COMMIT = '371f6d3b';
 
 /** Returns the program's path. */
 export const releasedProgram = () =>

@@ -6,9 +6,13 @@
 import { type Command, ROUNDING_MS } from '../engine/actions';
 import { type BoardFile, type Choices, cardsOf, choicesIn } from './board-value';
 import type { ScenarioJson } from './content/scenarios';
-import type { TokenChoice } from './ring-port';
 import type { StoredAs } from './stored-boards';
 import type { UiState } from './ui-state';
+
+/** One token for each node, evenly spaced or at random, or so many at random. */
+export const TOKEN_CHOICES = ['even', 'random', 8, 64] as const;
+
+export type TokenChoice = (typeof TOKEN_CHOICES)[number];
 
 /** What a step changes. `other` is a change by the editor, a script or the timeline. */
 export type Change =

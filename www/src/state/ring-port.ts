@@ -15,7 +15,7 @@ import type {
   OpView,
   RangeRepair,
 } from '../engine/types';
-import type { Change, Direction } from './board-steps';
+import type { Change, Direction, TokenChoice } from './board-steps';
 import type { Exchange } from './detection';
 import type { Fault, NodeCondition } from './faults';
 import type { RingStatus } from './ring-status';
@@ -90,11 +90,6 @@ export type Difference =
 
 export type HistoryReport =
   { is: Direction; change: Change } | { is: 'replay'; change: Change; differences: Difference[] };
-
-/** One token for each node, evenly spaced or at random, or so many at random. */
-export const TOKEN_CHOICES = ['even', 'random', 8, 64] as const;
-
-export type TokenChoice = (typeof TOKEN_CHOICES)[number];
 
 /** A node's replica of a key, or its hint for another node, has changed other than by a write. */
 export interface KeyChange {

@@ -10,7 +10,7 @@ import { narrate } from '../../narrator/narrator';
 import { boardSentenceOf } from '../../narrator/sentences';
 import type { Moves, Statement } from '../../narrator/statements';
 import { ADDED_MAX, addedSoFar, fillAfter, readsOf } from '../../state/added-keys';
-import type { Direction } from '../../state/board-steps';
+import type { Direction, TokenChoice } from '../../state/board-steps';
 import { type Choices, choicesOf, pauseOf } from '../../state/board-value';
 import { CART } from '../../state/content/scenarios';
 import { faultOf, HEAL } from '../../state/faults';
@@ -23,7 +23,6 @@ import type {
   KeyChange,
   RingPort,
   RingRequest,
-  TokenChoice,
 } from '../../state/ring-port';
 import { figure } from '../../state/text';
 import type { BoardHooks } from '../../ui/board-view';

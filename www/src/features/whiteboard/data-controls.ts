@@ -4,7 +4,7 @@ import { html, nothing, type TemplateResult } from 'lit';
 import { savesNothing } from '../../narrator/copy-words';
 import type { Statement } from '../../narrator/statements';
 import { ADDED_AT_ONCE, ADDED_MAX, addedSoFar, READS } from '../../state/added-keys';
-import { TOKEN_CHOICES, type TokenChoice } from '../../state/ring-port';
+import { TOKEN_CHOICES, type TokenChoice } from '../../state/board-steps';
 import { figure } from '../../state/text';
 import type { Board } from './board';
 

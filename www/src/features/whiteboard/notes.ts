@@ -6,17 +6,11 @@ import { keyText, type Names } from '../../narrator/action-words';
 import { storedText } from '../../narrator/data-words';
 import type { Spread } from '../../narrator/statements';
 import { addedKey } from '../../state/added-keys';
-import type { Change } from '../../state/board-steps';
+import type { Change, TokenChoice } from '../../state/board-steps';
 import { listOf } from '../../state/name-lists';
 import { markNode } from '../../state/node-marks';
 import { REQUEST_NOUNS } from '../../state/request-names';
-import type {
-  Difference,
-  HistoryReport,
-  KeyChange,
-  RequestEnd,
-  TokenChoice,
-} from '../../state/ring-port';
+import type { Difference, HistoryReport, KeyChange, RequestEnd } from '../../state/ring-port';
 import { REPAIRS, type Repair } from '../../state/switches';
 import { count, figure, shortened } from '../../state/text';
 import { visible } from '../../ui/invisible';

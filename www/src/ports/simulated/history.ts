@@ -14,12 +14,13 @@ import {
   fileOf,
   STEPS_MAX,
   type Step,
+  type TokenChoice,
 } from '../../state/board-steps';
 import { choicesOf } from '../../state/board-value';
 import { lineName } from '../../state/branches';
 import type { ScenarioJson } from '../../state/content/scenarios';
 import { isWhiteboard } from '../../state/layout';
-import type { HistoryReport, RingHistory, TokenChoice } from '../../state/ring-port';
+import type { HistoryReport, RingHistory } from '../../state/ring-port';
 import { type StoredAs, storeBoard, updateBoard } from '../../state/stored-boards';
 import {
   NEW_WHITEBOARD,

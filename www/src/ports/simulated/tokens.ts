@@ -1,7 +1,7 @@
 /** The whiteboard's four placements of tokens. */
 
+import { TOKEN_CHOICES, type TokenChoice } from '../../state/board-steps';
 import type { ScenarioJson } from '../../state/content/scenarios';
-import { TOKEN_CHOICES, type TokenChoice } from '../../state/ring-port';
 import { NEW_WHITEBOARD } from '../../state/whiteboard-runs';
 import { configOf, foundersOf, newWhiteboard } from './founders';
 
