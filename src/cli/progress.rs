@@ -1,7 +1,7 @@
 //! Progress of long runs on standard error: a bar on a terminal, otherwise an occasional line.
 
 use std::io::{self, IsTerminal};
-use std::sync::mpsc::{self, Receiver, RecvTimeoutError, Sender};
+use std::sync::{Arc, Condvar, Mutex};
 use std::thread::{self, JoinHandle};
 use std::time::Duration;
 
@@ -17,8 +17,29 @@ const LINE_INTERVAL: Duration = Duration::from_secs(10);
 /// Reports progress until it is dropped. It has its own thread, so a long step does not silence it.
 pub struct Progress {
     bar: ProgressBar,
-    stop: Sender<()>,
+    is_running: Arc<Flag>,
     reporter: Option<JoinHandle<()>>,
+}
+
+/// A flag that a thread can wait for. Unlike a channel, it waits without allocating.
+#[derive(Default)]
+struct Flag {
+    value: Mutex<bool>,
+    changed: Condvar,
+}
+
+impl Flag {
+    fn set(&self, value: bool) {
+        *self.value.lock().expect("no holder panics") = value;
+        self.changed.notify_all();
+    }
+
+    /// Returns true if the flag keeps this value for so long, and false as soon as it does not.
+    fn stays(&self, value: bool, time: Duration) -> bool {
+        let guard = self.value.lock().expect("no holder panics");
+        let waited = self.changed.wait_timeout_while(guard, time, |it| *it == value);
+        waited.expect("no holder panics").1.timed_out()
+    }
 }
 
 impl Progress {
@@ -27,10 +48,15 @@ impl Progress {
         let bar = ProgressBar::with_draw_target(Some(total), ProgressDrawTarget::hidden())
             .with_style(style.expect("the template is fixed"))
             .with_message("starting");
-        let ((stop, stopped), shared) = (mpsc::channel(), bar.clone());
+        let is_running = Arc::new(Flag::default());
+        let shared = (bar.clone(), is_running.clone());
         // If no thread can be started, the run continues without progress.
-        let reporter = thread::Builder::new().spawn(move || report(&shared, &stopped)).ok();
-        Progress { bar, stop, reporter }
+        let reporter = thread::Builder::new().spawn(move || report(&shared.0, &shared.1)).ok();
+        if reporter.is_some() {
+            // A thread that starts after the run has used up the memory aborts the process.
+            is_running.stays(false, Duration::MAX);
+        }
+        Progress { bar, is_running, reporter }
     }
 
     /// Prints a line above the bar.
@@ -54,14 +80,15 @@ impl Progress {
 
 impl Drop for Progress {
     fn drop(&mut self) {
-        let _ = self.stop.send(());
+        self.is_running.set(false);
         let _ = self.reporter.take().map(JoinHandle::join);
         self.bar.finish_and_clear();
     }
 }
 
-fn report(bar: &ProgressBar, stopped: &Receiver<()>) {
-    let is_running_after = |time| stopped.recv_timeout(time) == Err(RecvTimeoutError::Timeout);
+fn report(bar: &ProgressBar, is_running: &Flag) {
+    is_running.set(true);
+    let is_running_after = |time| is_running.stays(true, time);
     if ProgressDrawTarget::stderr().is_hidden() {
         while is_running_after(LINE_INTERVAL) {
             say(&format!("running for {} s: {}", bar.elapsed().as_secs(), bar.message()));
