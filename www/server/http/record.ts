@@ -2,7 +2,6 @@
 
 import { KEY_BYTES_MAX, VALUE_BYTES_MAX } from '../../shared/generated/limits.ts';
 import type { Version } from '../../shared/peer.ts';
-import { base64 } from './versions.ts';
 
 /** A version without its vector clock and id, which have no meaning in another ring. */
 export type Sibling = Omit<Version, 'clock' | 'id'>;
@@ -25,7 +24,7 @@ const BINARY = /\ufffd|[^\P{Cc}\t\n\r]/u;
 /** Returns `{ NAME: text }` for text, and `{ NAME_base64: … }` for other bytes. */
 export function encodeBytes(name: string, bytes: Uint8Array): Record<string, string> {
   const text = DECODER.decode(bytes);
-  return BINARY.test(text) ? { [`${name}_base64`]: base64(bytes) } : { [name]: text };
+  return BINARY.test(text) ? { [`${name}_base64`]: bytes.toBase64() } : { [name]: text };
 }
 
 function encodeSibling({ value, metadata, deleted }: Sibling): Fields {
@@ -91,7 +90,7 @@ export function decodeBytes(name: string, fields: Fields): Uint8Array {
   }
   if (encoded === undefined) return ENCODER.encode(stringOf(text, name));
   try {
-    return Uint8Array.from(atob(stringOf(encoded, name)), (char) => char.charCodeAt(0));
+    return Uint8Array.fromBase64(stringOf(encoded, name));
   } catch {
     throw new Error(`"${name}_base64" is not valid base64`);
   }

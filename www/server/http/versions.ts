@@ -48,7 +48,7 @@ export function nothing(deleted: boolean): Response {
 
 function listed(versions: readonly Version[]): object[] {
   return versions.map(({ value, metadata, deleted, clock }) => {
-    return { value_base64: base64(value), metadata, deleted, clock };
+    return { value_base64: value.toBase64(), metadata, deleted, clock };
   });
 }
 
@@ -77,15 +77,5 @@ async function multipart(versions: readonly Version[]): Promise<Response> {
 /** Made of all that it parts, so no value can hold it; and the same on every node. */
 async function boundaryOf(parts: Uint8Array<ArrayBuffer>): Promise<string> {
   const hash = new Uint8Array(await crypto.subtle.digest('SHA-256', parts));
-  const hex = Array.from(hash.subarray(0, 16), (byte) => byte.toString(16).padStart(2, '0'));
-  return `sibling-${hex.join('')}`;
-}
-
-export function base64(bytes: Uint8Array): string {
-  let binary = '';
-  // In pieces: a call takes only so many arguments.
-  for (let at = 0; at < bytes.length; at += 8192) {
-    binary += String.fromCharCode(...bytes.subarray(at, at + 8192));
-  }
-  return btoa(binary);
+  return `sibling-${hash.subarray(0, 16).toHex()}`;
 }

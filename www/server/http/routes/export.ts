@@ -66,7 +66,7 @@ export const exportPage: Route<RingService> = {
       return json({
         records: page.records.map(isKeysOnly ? ({ key }) => encodeKey(key) : encodeRecord),
         tombstones: listsTombstones ? page.tombstones.map(encodeKey) : undefined,
-        next: page.next ? encodeCursor(page.next) : undefined,
+        next: page.next?.toHex(),
         progress: page.progress,
         skipped: page.skipped,
       } satisfies ExportPage);
@@ -93,14 +93,10 @@ function checkEmptyRing({ keys, members, r }: RingStatus): void {
   );
 }
 
-function encodeCursor(key: Uint8Array): string {
-  return Array.from(key, (byte) => byte.toString(16).padStart(2, '0')).join('');
-}
-
 function decodeCursor(cursor: string | null): Uint8Array | undefined {
   if (!cursor) return undefined;
   if (cursor.length > 2 * KEY_BYTES_MAX || !/^([0-9a-f]{2})+$/.test(cursor)) {
     throw new Refusal(400, 'after: this is not a cursor; pass the one from the previous page');
   }
-  return Uint8Array.from(cursor.match(/../g) ?? [], (pair) => Number.parseInt(pair, 16));
+  return Uint8Array.fromHex(cursor);
 }
