@@ -2,15 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
-import {
-  copyFileSync,
-  mkdirSync,
-  mkdtempSync,
-  readdirSync,
-  readFileSync,
-  writeFileSync,
-} from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import { test } from 'node:test';
@@ -81,10 +74,9 @@ test('every folder of the page has a place in the layers', () => {
   );
 });
 
-test('every planted upward or cross-feature import is rejected', (t) => {
-  const copy = mkdtempSync(join(tmpdir(), 'layers-'));
-  t.after(() => rm(copy, { recursive: true }));
-  copyFileSync(inRoot('.biome.json'), join(copy, '.biome.json'));
+test('every planted upward or cross-feature import is rejected', async () => {
+  await using copy = await mkdtempDisposable(join(tmpdir(), 'layers-'));
+  copyFileSync(inRoot('.biome.json'), join(copy.path, '.biome.json'));
   const planted = STACKS.flatMap((stack) =>
     stack.flatMap((from, i) =>
       stack.slice(i + 1).flatMap((to) => {
@@ -94,10 +86,10 @@ test('every planted upward or cross-feature import is rejected', (t) => {
     ),
   );
   for (const [i, { from, code }] of planted.entries()) {
-    mkdirSync(join(copy, 'www', from), { recursive: true });
-    writeFileSync(join(copy, 'www', from, `planted-${i}.ts`), code);
+    mkdirSync(join(copy.path, 'www', from), { recursive: true });
+    writeFileSync(join(copy.path, 'www', from, `planted-${i}.ts`), code);
   }
-  const { stdout } = lint(copy);
+  const { stdout } = lint(copy.path);
   assert.deepEqual(
     planted.filter((_, i) => !stdout.includes(`planted-${i}.ts`)),
     [],

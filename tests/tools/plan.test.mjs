@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
-import { mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { test } from 'node:test';
@@ -75,9 +75,8 @@ test('a test in no tier, a row without a test and a repeated row each fail the r
   assert.throws(withRows({ firefox: [renamed] }), /no such title matches no test/);
 });
 
-test('tests are found by their file name or attribute, outside built and installed files', (t) => {
-  const base = mkdtempSync(join(tmpdir(), 'inventory-'));
-  t.after(() => rm(base, { recursive: true }));
+test('tests are found by their file name or attribute, outside built and installed files', async () => {
+  await using base = await mkdtempDisposable(join(tmpdir(), 'inventory-'));
   const tests = {
     'docs/a.rs': 'mod tests {\n    #[test]\n    fn a() {}\n}',
     'tests/b.rs': '#[wasm_bindgen_test]\nfn b() {}',
@@ -86,10 +85,10 @@ test('tests are found by their file name or attribute, outside built and install
   };
   const others = { 'src/e.rs': '// #[test]', 'www/test.ts': '', 'www/node_modules/f.test.js': '' };
   for (const [path, text] of Object.entries({ ...tests, ...others })) {
-    mkdirSync(dirname(join(base, path)), { recursive: true });
-    writeFileSync(join(base, path), text);
+    mkdirSync(dirname(join(base.path, path)), { recursive: true });
+    writeFileSync(join(base.path, path), text);
   }
-  assert.deepEqual(findTests(base), Object.keys(tests));
+  assert.deepEqual(findTests(base.path), Object.keys(tests));
 });
 
 test('only the later tiers, and parts that need them, build the release modules', () => {

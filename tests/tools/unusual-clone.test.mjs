@@ -2,25 +2,24 @@
 
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
-import { cp, mkdtemp, rm } from 'node:fs/promises';
+import { cp, mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { inRoot, modules } from '../../tools/lib/paths.mjs';
 import { capture, status } from '../../tools/lib/process.mjs';
 
-test('a clone under a space and an accent builds, with both of Cargo’s folders elsewhere', async (t) => {
-  const home = await mkdtemp(join(tmpdir(), 'José Pérez '));
-  t.after(() => rm(home, { recursive: true }));
-  const cwd = join(home, 'clone');
+test('a clone under a space and an accent builds, with both of Cargo’s folders elsewhere', async () => {
+  await using home = await mkdtempDisposable(join(tmpdir(), 'José Pérez '));
+  const cwd = join(home.path, 'clone');
   const { out } = capture('git', ['ls-files', '-z', '--cached', '--others', '--exclude-standard']);
   for (const path of out.split('\0').filter((one) => one && existsSync(inRoot(one)))) {
     await cp(inRoot(path), join(cwd, path), { recursive: true, verbatimSymlinks: true });
   }
   const env = {
-    CARGO_TARGET_DIR: join(home, 'artifacts'),
-    CARGO_BUILD_BUILD_DIR: join(home, 'intermediate/{workspace-path-hash}'),
-    XDG_CACHE_HOME: join(home, 'cache'),
+    CARGO_TARGET_DIR: join(home.path, 'artifacts'),
+    CARGO_BUILD_BUILD_DIR: join(home.path, 'intermediate/{workspace-path-hash}'),
+    XDG_CACHE_HOME: join(home.path, 'cache'),
     npm_config_prefer_offline: 'true',
   };
   // Each command also starts the modules that it has built.

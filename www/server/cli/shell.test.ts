@@ -1,9 +1,9 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { mkdtempSync, writeFileSync } from 'node:fs';
-import { rm } from 'node:fs/promises';
+import { writeFileSync } from 'node:fs';
+import { mkdtempDisposable } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
-import { expect, onTestFinished, test } from 'vitest';
+import { expect, test } from 'vitest';
 import { curlLine, userShell } from './shell.mjs';
 
 const posix = userShell({ platform: 'darwin', env: {} });
@@ -18,10 +18,9 @@ for (const [program, shell, print] of [
   const env = { ...process.env, DYNAMO_SECRET: 'variable', POWERSHELL_TELEMETRY_OPTOUT: '1' };
   // On Windows, the way to the shell would change the line's quotes and encoding.
   const canRun = process.platform !== 'win32' && !spawnSync(program, ['-c', 'exit'], { env }).error;
-  test.runIf(canRun)(`${program} reads each argument as it was meant`, () => {
-    const folder = mkdtempSync(join(tmpdir(), 'shell-'));
-    onTestFinished(() => rm(folder, { recursive: true }));
-    const file = join(folder, AWKWARD);
+  test.runIf(canRun)(`${program} reads each argument as it was meant`, async () => {
+    await using folder = await mkdtempDisposable(join(tmpdir(), 'shell-'));
+    const file = join(folder.path, AWKWARD);
     writeFileSync(file, 'stored\n');
     const words = [AWKWARD, 'a b', 'http://[::1]:1/', '@-'];
     const secrets = [shell.withSecret('a#', file, '&"$b'), shell.withSecret('a ')];
