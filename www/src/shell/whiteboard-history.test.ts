@@ -131,25 +131,50 @@ function gesturesOf(tab, rng: Rng) {
   ];
 }
 
+/** Returns the acknowledged puts so far. Each must be on some node, unless a later write has seen it. */
+async function acknowledgedPuts({ app: { run, session } }): Promise<string[]> {
+  const questions = [['seek', run.frame.now], ['glance']];
+  const [, { ops, nodes }] = await session.ask('trial', { scenario: run.kept, questions });
+  const { script } = JSON.parse(run.kept);
+  const contexts = script.flatMap((entry) => (entry.put ?? entry.delete)?.context ?? []);
+  const puts = script.flatMap(({ put }) => (put && ops[put.as]?.outcome === 'ok' ? put : []));
+  for (const { as, key, value } of puts) {
+    const isIn = (versions = []) => versions.some((version) => version.value === value);
+    const isStored = Object.values(nodes).some(
+      ({ keys, hints }) => isIn(keys[key]) || hints.some((hint) => hint.key === key),
+    );
+    const isSuperseded = contexts.some((id) => id === as || isIn(ops[id]?.versions));
+    expect(isStored || isSuperseded, `${value} of ${key}`).toBe(true);
+  }
+  return puts.map(({ as }) => as);
+}
+
 test.each([1, 2, 3, 4])(
   'seed %i: Undo and Redo give the boards of any number of steps ago',
   async (seed) => {
     const rng = new Rng(`history ${seed}`);
     let tab = await newTab();
-    // At 0 s, no event has run yet, whereas a return to that time runs them.
-    await tab.wait(100);
     const past: object[] = [];
     let future: object[] = [];
-    for (let move = 0; move < 45; move++) {
-      const draw = rng.below(10);
+    const keysOfOtherTabs: string[] = [];
+    for (let move = 0; move < 54; move++) {
+      // At 0 s, no event has run yet, whereas a return to that time runs them.
+      if (tab.app.run.frame.now === 0) await tab.wait(100);
+      const draw = rng.below(12);
       if (draw < 6) {
         const gesture = rng.pick(gesturesOf(tab, rng))();
         if (!gesture) continue;
         await tab.settle();
         const before = stateOf(tab);
+        const acknowledged = await acknowledgedPuts(tab);
         await gesture();
         await tab.app.playback.pause();
         await tab.settle();
+        const remaining = await acknowledgedPuts(tab);
+        if (tab.engine.history.report?.is === 'replay') {
+          const named = tab.board.differences.map(({ action }) => action?.put?.as);
+          expect([...remaining, ...named]).toEqual(expect.arrayContaining(acknowledged));
+        }
         if (
           tab.app.ui.notice ||
           (JSON.stringify(stateOf(tab).scenario) + JSON.stringify(tab.board.quorums) ===
@@ -176,6 +201,17 @@ test.each([1, 2, 3, 4])(
         const reloaded = await tab.reload();
         tab = await onBoard(reloaded, async () => reloaded.app.ui.changed());
         expect(stateOf(tab), `reload at move ${move}`).toEqual(before);
+      } else if (draw === 9) {
+        await tab.app.playback.seek(Math.max(100, tab.app.run.frame.now - rng.below(10_000)));
+        await tab.settle();
+      } else if (draw === 10) {
+        const stored = storedBoards().find(({ id }) => id === tab.engine.history.storedAs?.id);
+        if (!stored) continue;
+        const second = await tabWith((app) => openBoardFile(app, stored.file, stored));
+        expect(stateOf(second).scenario.script).toEqual(stored.file.script);
+        keysOfOtherTabs.push(`tab ${move}`);
+        await second.send('Bob', 'put', { key: `tab ${move}`, via: second.board.running[0] });
+        second.app.session.stop();
       } else {
         const link = await writeRun(await runOf(tab.app));
         const friend = await tabWith(({ ui }) =>
@@ -189,11 +225,15 @@ test.each([1, 2, 3, 4])(
         past.length > 0,
         future.length > 0,
       ]);
+      const storedKeys = storedBoards().flatMap(({ file }) => keysOf(file));
+      expect(storedKeys).toEqual(expect.arrayContaining(keysOfOtherTabs));
       // Unless something can be redone, the browser keeps what the stage has.
       if (history.can('redo')) continue;
+      const { script } = stateOf(tab).scenario;
       const stored = storedBoards().find(({ id }) => id === history.storedAs?.id);
-      if (stored) expect(stored.file.script).toEqual(stateOf(tab).scenario.script);
-      else expect(stateOf(tab).scenario.script).toEqual([]);
+      // A second tab may have added to the board.
+      const length = stored?.stamp === history.storedAs?.stamp ? undefined : script.length;
+      expect(stored?.file.script.slice(0, length) ?? []).toEqual(script);
     }
   },
 );
