@@ -10,13 +10,11 @@ import { Commands, FAULT_TIME } from '../../live/acting/commands';
 import type { HoldPlan, SendRequest } from '../../live/acting/held-request';
 import { canHold } from '../../live/acting/ring-hold';
 import { isYetToBeShown } from '../../live/board-requests';
-import { isCartKey } from '../../live/observing/carts';
 import { ARROW_MS } from '../../live/observing/exchanges';
 import { HOSTS, type Member, partitionOf } from '../../live/observing/members';
 import { recordsOf } from '../../live/observing/stored';
 import { channelsOf } from '../../live/observing/transports';
 import type { LiveRing } from '../../live/ring';
-import { numberOf } from '../../state/added-keys';
 import { ALL_FAULTS, FAULTS, type NodeCondition } from '../../state/faults';
 import { listOf } from '../../state/name-lists';
 import { obstacleTo } from '../../state/obstacles';
@@ -41,13 +39,9 @@ import { HoldControls } from './clock';
 import { Confirmations } from './confirmations';
 import { LiveCopyChanges } from './copy-changes';
 import { LiveGossip } from './gossip';
+import { OtherKeys } from './other-keys';
 import { type Desktop, PowerCuts } from './power-cuts';
 import { absenceOf, impairmentOf } from './status';
-
-/** The table has no room for more. */
-const OTHER_KEYS_MAX = 8;
-/** So many nodes are asked for the keys that they store. */
-const LISTED_NODES_MAX = 12;
 
 /** A request that would wait longer for the nodes' start fails instead. */
 const START_WAIT_MS = 30_000;
@@ -82,16 +76,12 @@ export class RealPort implements RingPort {
   readonly confirmations: Confirmations;
   readonly powerCuts: PowerCuts;
   readonly startOver?: () => Promise<void>;
-  otherKeys: string[] = [];
-  /** Whether the nodes had keys of a visitor when the page was loaded. */
-  hasEarlierKeys = false;
   /** Resolves when the hold of the latest request is over. */
   hold = Promise.resolve();
   readonly #copyChanges: LiveCopyChanges;
   /** What each node last reported to store. A node that is down keeps that on its disk. */
   readonly #stored = new Map<string, number>();
-  #hasListed = false;
-  #hasListedAll = false;
+  readonly #otherKeys: OtherKeys;
   #status = { topic: '', since_ms: 0 };
   watched: readonly string[] = [];
   #openName = '';
@@ -111,6 +101,7 @@ export class RealPort implements RingPort {
     this.clock = new HoldControls(ring, isAtWork);
     this.gossip = new LiveGossip(ring);
     this.#copyChanges = new LiveCopyChanges(ring);
+    this.#otherKeys = new OtherKeys(ring, () => this.receipts);
     this.confirmations = new Confirmations(ring, this.commands, onAsked);
     this.powerCuts = new PowerCuts(ring, this.commands, desktop);
     this.startOver = startOver && (async () => startOver());
@@ -151,6 +142,14 @@ export class RealPort implements RingPort {
 
   get receipts(): readonly Receipt[] {
     return [...this.requests, ...this.ring.client.olderContexts.filter(({ item }) => !item)];
+  }
+
+  get otherKeys(): readonly string[] {
+    return this.#otherKeys.all;
+  }
+
+  get hasEarlierKeys(): boolean {
+    return this.#otherKeys.hasEarlier;
   }
 
   get keysAddress(): string | undefined {
@@ -477,10 +476,8 @@ export class RealPort implements RingPort {
     if (ring.exchanges.recent.length > 0)
       this.#expiry = setTimeout(() => ring.update(), ARROW_MS + 1);
     if (!this.ring.hasBoard) return;
-    if (ring.isSettled && !this.#hasListed) void this.#listKeys();
+    this.#otherKeys.update();
     this.#notePlacements();
-    this.#listVisitorsKeys();
-    this.#addKeys(this.run.snap?.ops.slice(0, 1).map(({ key }) => key) ?? []);
   }
 
   #notePlacements(): void {
@@ -495,37 +492,5 @@ export class RealPort implements RingPort {
       now,
       former: members === before.members ? before.former : before.now,
     };
-  }
-
-  /** `keys` are newest first. The shoppers' carts and the added keys would crowd out a visitor's keys. */
-  #addKeys(keys: readonly string[]): string[] {
-    const known = new Set([...this.otherKeys, ...this.receipts.map(({ key }) => key)]);
-    const isCrowd = (key: string) => isCartKey(key) || (this.hasManyKeys && numberOf(key) > 0);
-    const fresh = [...new Set(keys)].filter((key) => key && !known.has(key) && !isCrowd(key));
-    this.otherKeys = [...fresh, ...this.otherKeys].slice(0, OTHER_KEYS_MAX);
-    return fresh;
-  }
-
-  /** Among many keys, a node's first page may miss the visitor's own. A check of health lists all. */
-  #listVisitorsKeys(): void {
-    const keys = this.run.snap?.health?.keys ?? [];
-    if (this.#hasListedAll || keys.length === 0) return;
-    this.#hasListedAll = true;
-    if (this.#addKeys(keys.map(({ key }) => key).reverse()).length > 0) this.hasEarlierKeys = true;
-  }
-
-  /** Finds the keys of earlier visits, so that the table has them after a reload. */
-  async #listKeys(): Promise<void> {
-    const { members, reports } = this.ring;
-    this.#hasListed = true;
-    const running = members.filter(({ state }) => state === 'up').slice(0, LISTED_NODES_MAX);
-    const pages = await Promise.allSettled(
-      running.map(({ id }) => reports?.call(id, 'report', { page: '' })),
-    );
-    const keys = pages
-      .flatMap((one) => (one.status === 'fulfilled' && one.value?.page?.keys) || [])
-      .flatMap(({ key }) => (typeof key === 'string' ? key : []));
-    if (this.#addKeys(keys.sort().reverse()).length > 0) this.hasEarlierKeys = true;
-    this.ring.update();
   }
 }
