@@ -26,6 +26,15 @@ test('a goal limits time and is reported only when it is reached', async () => {
   expect(run.frame.now).toBe(50);
 });
 
+test.each([50.000_000_4, 50.000_000_6])(
+  'a goal at %d ms, between two nanoseconds, is reached',
+  async (at_ms) => {
+    const { playback } = await openApp();
+    playback.goal = { at_ms };
+    expect(await playback.advance(playback.limit)).toBe(true);
+  },
+);
+
 test('the previous marker is the latest notable event', async () => {
   const { run, playback } = await openApp();
   await playback.seek(2100);

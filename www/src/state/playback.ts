@@ -166,7 +166,8 @@ export class Playback extends Emitter<'play' | 'pause' | 'goal' | 'seek' | 'rate
     const moved = await this.session.ask('tick', { to, until });
     this.session.take(moved);
     if (!goal || goal !== this.goal) return false;
-    return moved.met || this.run.frame.now >= (goal.at_ms ?? Infinity);
+    // The engine rounds a time to nanoseconds.
+    return moved.met || this.run.frame.now + 1e-6 > (goal.at_ms ?? Infinity);
   }
 
   /** Suspends play during `work`, and resumes it even if the work fails. */
