@@ -12,11 +12,14 @@ export interface Move {
 
 const NAMES = String.raw`(?:[A-Z]\w*(?:, | and ))*[A-Z]\w*`;
 const PHRASE = new RegExp(
-  String.raw`^(?:(${NAMES}) )?((?:is|are) (?:down|cut off|slow|reconnected|fast again|asked to leave)|loses? (?:its disk|their disks)|returns?(?: with (?:an empty disk|empty disks))?|the network (?:splits|heals)|(?:one|a) (?:partition heals|fault of the network ends)|you (?:read|write|delete) \S+)(?:, | and |$)`,
+  String.raw`^(?:(${NAMES}) )?((?:is|are) (?:down|cut off|slow|reconnected|fast again|asked to leave)|ha(?:s|ve) (?:a wrong clock|wrong clocks|the right time again)|loses? (?:its disk|their disks)|returns?(?: with (?:an empty disk|empty disks))?|the network (?:splits|heals)|(?:one|a) (?:partition heals|fault of the network ends)|you (?:read|write|delete) \S+)(?:, | and |$)`,
 );
 
 const isSlow = (run: Replay, node: string): boolean =>
   (run.present.node(run.index(node)).slow_factor ?? 1) > 1;
+
+const isSkewed = (run: Replay, node: string): boolean =>
+  run.actions.some((it) => it.kind === 'skew' && it.nodes.includes(node) && it.to_ms === undefined);
 
 function isTrue(run: Replay, moves: readonly Move[], node: string, phrase: string): boolean {
   const made = (...kinds: string[]): boolean =>
@@ -31,6 +34,8 @@ function isTrue(run: Replay, moves: readonly Move[], node: string, phrase: strin
     [/cut off/, () => run.isIsolated(node) && made('cut', 'split')],
     [/slow/, () => isSlow(run, node) && made('slow')],
     [/fast again/, () => !isSlow(run, node)],
+    [/wrong clock/, () => isSkewed(run, node) && made('skew')],
+    [/right time/, () => !isSkewed(run, node)],
     [/reconnected/, () => !run.isIsolated(node) && hasAny('reconnect', 'heal')],
     [/return/, () => !isDown && made('restart', 'heal')],
     [/leave/, () => made('leave')],
@@ -52,7 +57,9 @@ function dueWords(run: Replay, { kind, node, at_ms }: Move): RegExp | undefined 
       Math.abs(one.from_ms - at_ms) < 1e-6 &&
       one.to_ms === undefined,
   );
-  const words = { kill: 'down|disk', erase: 'disk', cut: 'cut off', slow: 'slow' }[kind];
+  const words = { kill: 'down|disk', erase: 'disk', cut: 'cut off', slow: 'slow', skew: 'clock' }[
+    kind
+  ];
   if (!lasts) return undefined;
   if (kind === 'split') return /splits|cut off/;
   const named = `\\b${node}\\b[^?]*(${words})`;

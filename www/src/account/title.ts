@@ -32,6 +32,10 @@ const VERBS: Partial<Record<FaultKind, [fault: Phrase, repair: Phrase]>> = {
     ['is slow', 'are slow'],
     ['is fast again', 'are fast again'],
   ],
+  skew: [
+    ['has a wrong clock', 'have wrong clocks'],
+    ['has the right time again', 'have the right time again'],
+  ],
 };
 const OF_NODE: [Phrase, Phrase] = [
   ['has a fault', 'have faults'],

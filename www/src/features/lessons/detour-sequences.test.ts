@@ -86,6 +86,7 @@ function menuOf({ run, ui }: App, rng: Rng, moves: readonly Move[]): Choice[] {
     isIsolated: isolatedNodes(ring).includes(index),
     isOneSide: isOneSide(ring, [index]),
     isSlow: run.frame.nodeSlow(index) > 1,
+    isSkewed: run.frame.nodeSkew(index) !== 0,
   };
   const entries = controlsFor(ALL_FAULTS, condition).map(({ id, commands }) => ({
     kind: id,

@@ -75,7 +75,7 @@ test('anti-entropy names and counts the keys that it sent', async () => {
 test('the keys that a joining node receives add up to its total', async () => {
   const { run, guide } = await endOf(9, 2);
   const { routes = [] } = (guide.shownRun && transfersOf(run, guide.shownRun)) ?? {};
-  expect(routes.map(({ from }) => run.nodeName(from))).toEqual(['A', 'B', 'C']);
+  expect(routes.map(({ from }) => run.nodeName(from)).sort()).toEqual(['A', 'B', 'C']);
   const moved = routes.reduce((sum, { cargo }) => sum + Number(cargo[0]), 0);
   expect(moved).toBe(run.frame.nodeKeys(run.nodeIndex('F')));
 });

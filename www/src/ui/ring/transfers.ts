@@ -69,6 +69,8 @@ export const transfersOfMoves = (
 
 function rebalancing(run: RunView, start_ms: number): Transfers | null {
   const hasChanged = run.snap?.ring.changes?.some(({ at_ms }) => at_ms >= start_ms);
+  // An erased disk may have taken the replicas that have moved.
+  if (run.actions.some(({ kind, from_ms }) => kind === 'erase' && from_ms >= start_ms)) return null;
   const moves = hasChanged && run.snap?.health?.rebalancing;
   return moves && moves.moved > 0 ? transfersOfMoves(run, moves) : null;
 }
