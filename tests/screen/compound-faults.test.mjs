@@ -246,7 +246,7 @@ function draw(rng, visitor, isSimulated) {
   ]);
 }
 
-const SEEDS = [...Array(process.env.ALL_SEEDS ? 20 : 1).keys()];
+const SEEDS = [...Array(process.env.ALL_SEEDS ? 20 : 5).keys()];
 
 describe.each(Object.keys(SHOPS))('on %s nodes', (kind) => {
   const visit = (act) => SHOPS[kind]((one) => act(new Visitor(one)));
