@@ -104,19 +104,18 @@ export class Messages {
     if (scene.flowsFrom < RANKS) this.#flows(g);
     for (const flash of this.#flashes)
       this.#flash(flash.curve, flash.kind, (real - flash.at) / FLASH_MS);
-    if (!reduced) this.#faint(g);
+    if (!reduced && scene.faintFrom !== undefined) this.#faint(g, scene.faintFrom);
     this.#flights(g, reduced);
     this.#dead(real, g, reduced);
     if (scene.centre) this.#painter.erase(scene.centre);
     return !reduced && this.#echoes.length + this.#flashes.length > 0;
   }
 
-  #faint(g: Geometry): void {
+  #faint(g: Geometry, firstOp: number): void {
     const frame = this.#frame;
     const curves: Curve[] = [];
     for (let i = 0; i < frame.messages; i++) {
-      if (frame.op(i) >= (this.#scene.faintFrom ?? Infinity))
-        curves.push(flight(g, frame.from(i), frame.to(i), 0));
+      if (frame.op(i) >= firstOp) curves.push(flight(g, frame.from(i), frame.to(i), 0));
     }
     this.#painter.threads(curves.slice(0, FAINT_MAX), 'read');
   }
