@@ -273,6 +273,7 @@ async function reportedNarration(steps: string, { status, isOn = true, ...change
   const run = Object.create(own, { snap: { value: snap }, settings: { value: own.settings } });
   const ui = { selection: { key: snap.key?.key } };
   const port = { run, ui, status, receipts: snap.ops, watched: [], viewOf: () => own.snap.key };
+  Object.assign(port, { copyChanges: [], keysStoredOn: () => undefined });
   return flat(narrate(port, { isOn }));
 }
 

@@ -2,11 +2,11 @@ import { expect, test } from 'vitest';
 import { ALL_FAULTS, controlsFor } from './faults';
 
 test.each([
-  [{ state: 'up' }, 'Kill E, Lose the disk, Isolate, Slow down'],
-  [{ state: 'up', others: [], isSlow: true }, 'Kill E, Lose the disk, Speed E up'],
+  [{ state: 'up' }, 'Kill E, Lose the disk, Isolate, Slow down, Set its clock back'],
+  [{ state: 'up', others: [], isSlow: true, isSkewed: true }, 'Kill E, Lose the disk, Speed E up'],
   [
     { state: 'up', isIsolated: true, isOneSide: true },
-    'Kill E, Lose the disk, Reconnect E, Slow down',
+    'Kill E, Lose the disk, Reconnect E, Slow down, Set its clock back',
   ],
   [{ state: 'paused' }, 'Kill E, Resume E, Lose the disk'],
   [{ state: 'crashed' }, 'Restart E, Lose the disk'],
