@@ -297,6 +297,8 @@ test('without a replay, the hints of real nodes fly home once their delivery is 
     await shop.pass(5000);
     const { hints } = run.snap.health;
     await shop.act([restart('E')]);
+    // A script's recovery is not replayed, however quick it is.
+    ui.recovery.isScripted = true;
     const flights = new Set();
     for (let at = 0; at < 8000; at += STEP_MS) {
       await shop.pass(STEP_MS);

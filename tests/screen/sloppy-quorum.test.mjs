@@ -39,7 +39,8 @@ test('the count and the followed write agree with where the carts are stored', (
     };
     const expectSaved = async () => {
       expect(await ending()).toEqual({ is: 'step-strict-refuses', need: 2, reachable: 1 });
-      await world.scheduler.pass(8_000);
+      // The sentence tells of the spreading news first.
+      await world.scheduler.pass(12_000);
       const text = isCut
         ? one.panels.things.results.get('Cut off a data centre')
         : one.panels.prompt().text;

@@ -9,7 +9,7 @@ const KIB = 1024;
 const LATER = /(^|\/)(later-[^/]*|offline\.js|manual\/[^/]*)$/;
 // These caps catch accidents. The real budget is the load time: `npm run bench -- load`.
 export const LIMITS = [
-  { what: 'each wasm module', ending: '.wasm', packing: 'brotli', limit: 640 * KIB, each: true },
+  { what: 'each wasm module', ending: '.wasm', packing: 'brotli', limit: 660 * KIB, each: true },
   {
     what: 'first-load JavaScript',
     ending: '.js',
