@@ -74,9 +74,7 @@ test('a read says that it missed the write, and anti-entropy is named with its s
     await says(one, /Anti-entropy updated B and C from A\./, 120_000);
     expect(holdersOf(one, 'milk')).toEqual([...'ABC']);
     await one.world.scheduler.pass(5_000);
-    expect(JSON.stringify(incidentSteps(one.ring.situation, null))).toContain(
-      'The replicas caught up',
-    );
+    expect(JSON.stringify(incidentSteps(one.ring.situation, null))).toContain('Replicas caught up');
     await one.press();
     await says(one, /So Ann’s write took effect, although it timed out/, 0);
   }));

@@ -52,7 +52,7 @@ test('repairs that real nodes could not count are in the past once the recovery 
 test('a ring that nothing repairs is not said to catch up, and its hints are no progress', async () => {
   const settings = { hinted_handoff: false, anti_entropy: false };
   const { steps, report } = await after([kill('E'), [STOP, restart('E')]], settings);
-  expect(steps.at(-1)).toBe('later The replicas catch up: only if repair is enabled');
+  expect(steps.at(-1)).toBe('later Replicas catch up: only if repair is enabled');
   expect(progressOf(report, false)).toEqual({
     kind: 'repair',
     done: 0,

@@ -205,7 +205,7 @@ function progress(account: Account, title: string, nodes?: readonly string[]): S
 /** Returns the nodes as the subject of "catch up" or, if none is given, the replicas. */
 function catchUpTitle(account: Account, nodes: readonly string[], isDone: boolean): string {
   const [one, many] = isDone ? ['caught up'] : ['catches up', 'catch up'];
-  if (nodes.length === 0) return `The replicas ${many ?? one}`;
+  if (nodes.length === 0) return `Replicas ${many ?? one}`;
   const emptied = emptiedNodes(account.incident.causes);
   return nodes.every((node) => emptied.includes(node)) && repairNeeded(account)[0]
     ? `Replicas ${isDone ? 'refilled' : 'refill'} ${namesOf(account, nodes)}`
