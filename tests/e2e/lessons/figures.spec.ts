@@ -44,7 +44,7 @@ test('a key is typed, a node is dragged onto the ring, and tokens even it out', 
   await expect(finding(page)).toContainText('G takes keys only from A');
   // The drag passes other positions in A's range, whose results may still be shown.
   await expect(page.locator('.scheme').first()).toContainText('13 of 120 keys move');
-  await expect(page.locator('.dot.moved')).toHaveCount(13);
+  await expect(page.locator('[data-mark=selected]')).toHaveAttribute('data-count', '13');
   expect(await violations(page)).toEqual([]);
 
   await button(page, 'Add tokens').click();
