@@ -49,6 +49,8 @@ test('a held message is marked, and has no arrowhead', async ({ page }) => {
   ];
   await (await Playground.open(page)).at({ ...STORY, script, guide: undefined }, 2500);
   await showView(page, 'Sequence');
+  await expect(drawing(page)).toContainText('held');
+  await page.setViewportSize({ width: 1920, height: 1080 });
   await expect(drawing(page)).toContainText('held on its way to A');
   const held = drawing(page).getByRole('button', { name: /: held$/ });
   await expect(held.locator('.padlock')).toBeVisible();

@@ -53,7 +53,7 @@ export class Words {
   beside(x: number, y: number, text: string, far: number, sides = [1, -1]): SVGTemplateResult | '' {
     const scale = textScale();
     const wide = text.length * LETTER_PX * scale;
-    for (const dy of [4, 17, -9, 30, -22].map((px) => px * scale)) {
+    for (const dy of [4 * scale, 17 * scale, -9 * scale]) {
       for (const side of sides) {
         const left = side > 0 ? x + far : x - far - wide;
         const box = { left, right: left + wide, top: y + dy - 11 * scale, bottom: y + dy + 3 };

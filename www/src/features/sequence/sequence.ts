@@ -289,11 +289,11 @@ class SequenceView implements View {
     const letter = hop.for === undefined ? '' : (names[hop.for] ?? '');
     const isChosen = this.#app.ui.selection.event?.id === hop.id;
     const at = markAt(line, hop.end === 'held' ? 1 : rest);
-    const name = nameOf(hop, names);
+    const label = (text: string) => text && words.beside(at.x, at.y, text, 17);
     return svg`<g data-sign class="hop ${isChosen ? 'sel' : ''}" data-of="hop-${hop.id}">
         <circle class="knock" r="12" /><circle class="ring-1" r="15" />
         ${drawGlyph(glyph, { scale: 0.74, turn, letter })}</g>
-      ${name ? words.beside(at.x, at.y, name, 17) : nothing}`;
+      ${label(nameOf(hop, names)) || label(hop.end === 'held' ? 'held' : '')}`;
   }
 
   #choose(thing: string): void {
