@@ -13,7 +13,8 @@ export const VERSIONS = {
   'cargo-deny': '0.22.3',
   'cargo-mutants': '27.1.0',
   geckodriver: '0.37.1',
-  'wasm-pack': '0.15.2',
+  // 0.15.2 does not install with --locked: its webpki-roots 1.0.11 was not to be had.
+  'wasm-pack': '0.15.1',
 };
 
 /** They run for seconds: building them fast is worth more than their own speed. */
