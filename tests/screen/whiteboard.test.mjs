@@ -187,3 +187,16 @@ test('each arrow is one reported exchange, and a hidden page draws none', () =>
     // Those of the hidden time are not made up for.
     expect(board.ring.exchanges.length).toBeLessThan(4 * 6);
   }));
+
+test('a copy that returns to an erased node is told as a refill', () =>
+  withBoard({}, async (one, board) => {
+    await press(one, 'Ann', 'put');
+    await one.world.scheduler.pass(10_000);
+    await one.run('erase', () => board.act([{ crash: { node: 'C', disk: 'lose' } }]));
+    await one.world.scheduler.pass(2_000);
+    await one.run('restart', () => board.act([{ restart: { node: 'C' } }]));
+    await one.world.scheduler.pass(30_000);
+    expect(board.happened.map(({ text }) => plainText(text))).toContainEqual(
+      expect.stringMatching(/^C refilled its replica of cart:ann by anti-entropy, from [AB]\.$/),
+    );
+  }));

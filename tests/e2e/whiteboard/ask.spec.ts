@@ -60,6 +60,21 @@ test('a teacher has a question’s link within four clicks, and a student answer
   await phone.close();
 });
 
+test('a teacher can tick five requests, and no more', async ({ page }) => {
+  const board = await Whiteboard.open(page);
+  await page.locator('dynamo-playground').evaluate(async ({ playground }) => {
+    for (let i = 0; i < 6; i++) {
+      await playground.command({ get: { client: 'Ann', key: `key-${i}`, via: 'A' } });
+      await playground.seek((await playground.state()).now_ms + 1000);
+    }
+  });
+  await board.click(board.button('Share'));
+  await board.click(board.button('Ask a question'));
+  const boxes = page.getByRole('checkbox', { name: /^Ann reads/ });
+  for (let i = 1; i < 5; i++) await boxes.nth(i).check({ timeout: 15_000 });
+  await expect(boxes.nth(5)).toBeDisabled();
+});
+
 test('the picture alone is light and legible in a column, under the documented policy @emulated', async ({
   page,
 }) => {
