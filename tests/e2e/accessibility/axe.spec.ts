@@ -55,6 +55,7 @@ for (const width of [1440, 900, 390]) {
     await expect(page.getByRole('textbox', { name: 'link to this moment' })).toBeVisible();
     expect(await violations(page), 'a link').toEqual([]);
     await page.keyboard.press('Escape');
+    await ring.show('Ring');
     await page
       .getByRole('button', { name: /^Settings/ })
       .first()

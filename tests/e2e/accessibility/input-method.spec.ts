@@ -16,7 +16,7 @@ test('Escape closes a form only outside a composition @emulated', async ({ page 
   const ring = await Playground.open(page);
   const forms: [RegExp, Locator][] = [
     [/^Settings/, page.getByRole('textbox', { name: 'N', exact: true })],
-    [/^Add a node/, page.getByRole('textbox', { name: 'weight' })],
+    [/^Add a node…/, page.getByRole('textbox', { name: 'weight' })],
     [/^Course/, page.getByRole('searchbox')],
   ];
   for (const [opener, field] of forms) {
@@ -34,7 +34,7 @@ test('numeric fields take full-width digits', async ({ page }) => {
   await page.getByRole('textbox', { name: 'N', exact: true }).fill('２');
   await ring.button('Apply and restart').click();
   await expect(page.locator('.board-controls')).toContainText('N 2');
-  await ring.button(/^Add a node/).click();
+  await ring.button(/^Add a node…/).click();
   await page.getByRole('textbox', { name: 'weight' }).fill('１．５');
   await page.keyboard.press('Enter');
   await expect(page.getByRole('group', { name: /^Ring of 7 nodes/ })).toBeVisible();

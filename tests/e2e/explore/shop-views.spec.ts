@@ -103,5 +103,6 @@ test('the stored sample of ticks is read', async ({ page }) => {
     'Cut off a data centre',
     'Serve a holiday rush',
     'Lose a node for good',
+    'Kill ten of a hundred nodes',
   ]);
 });

@@ -45,8 +45,8 @@ class Reader {
     await this.ring.get('A');
   }
 
-  async press(name: string | RegExp): Promise<void> {
-    await this.#to('Actions');
+  async press(name: string | RegExp, tab = 'Actions'): Promise<void> {
+    await this.#to(tab);
     await this.ring.button(name).click();
   }
 
@@ -93,7 +93,7 @@ for (const [width, height] of [
     await reader.put('milk, tea', 'D');
     await reader.next(/stores a hinted replica of cart:ann/);
     await reader.done(5);
-    await reader.press('Heal all');
+    await reader.press('Heal all', 'Ring');
     await reader.next(/handed cart:ann off/, 20);
     await reader.get();
     await reader.next(/2 concurrent versions/, 20);
@@ -110,7 +110,7 @@ for (const width of [900, 390]) {
     const { ring } = reader;
     await face(page, (it) => it.run());
     const first = page
-      .getByRole('main')
+      .getByRole('region', { name: 'Caption' })
       .getByText('Click node C and kill it. Can Ann still fill her cart?')
       .filter({ visible: true });
     await expect(first).toBeVisible();

@@ -209,6 +209,7 @@ test('a node’s menu in a story has only faults', async ({ page }) => {
     'Lose the disk',
     'Isolate',
     'Slow down',
+    'Set its clock back',
   ]);
 });
 

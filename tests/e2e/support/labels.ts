@@ -58,7 +58,9 @@ export function labelFaults(stage: Element): string[] {
     '.toolbar, .key-form, .task-controls, .lesson-time',
   )) {
     const drawing = stage.querySelector('svg.ring');
-    if (drawing && rect(control).top < rect(drawing).bottom - 1) {
+    // With `display: contents`, only its children have boxes.
+    const boxes = [control, ...control.children].map(rect).filter(({ width }) => width > 0);
+    if (drawing && boxes.some(({ top }) => top < rect(drawing).bottom - 1)) {
       faults.push(`${control.textContent} is on the drawing`);
     }
   }
