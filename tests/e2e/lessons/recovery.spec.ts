@@ -66,11 +66,11 @@ test('the picture of an erased node shows the refill that the account names', as
   await animations(page, 'skip');
   await page.getByRole('button', { name: /Three/ }).click();
   const picture = page.locator('svg.ring');
-  await expect(picture).toContainText('moved to F');
+  await expect(picture).toContainText('replicas moved');
   await ring.act('F', 'Lose the disk');
   const account = page.getByTestId('account');
   await expect(account).toContainText('It will restart empty');
-  await expect(picture).not.toContainText('moved to F');
+  await expect(picture).not.toContainText('replicas moved');
   await expect(picture.locator('.cargo')).toHaveCount(0);
   await ring.button('Restart F').click();
   await expect(account).toContainText('Anti-entropy refilled F from B, D and E');
