@@ -154,10 +154,12 @@ for (const engine of ENGINES) {
         });
         await board.button('Restart C').click();
         expect(await hasLeftTooEarly).toBe(false);
-        await expect(board.caption).toContainText('D has delivered a hinted replica', SLOW);
+        // On real nodes, anti-entropy can be quicker than the handoff.
+        const repair = /D has delivered a hinted replica|Anti-entropy repaired C/;
+        await expect(board.caption).toContainText(repair, SLOW);
         await expect(suspicions(page)).toHaveCount(0, SLOW);
         await board.expectTruePicture(CART, CURRENT);
-        await expect(page.getByTestId('live')).toContainText('D has delivered');
+        await expect(page.getByTestId('live')).toContainText(repair);
       });
     });
   }

@@ -115,7 +115,7 @@ export function drawTransfers(
 ) {
   const small = Math.max(11, size * 0.75);
   // With many tokens, the nodes stand inside the ring.
-  const hasRoom = g.onCircle || g.orbit - g.disc > 3.2 * size;
+  const hasRoom = g.onCircle || g.orbit - g.disc > 4 * size;
   return svg`${routes.map(({ from, to }) => drawEdge(g, from, to, 'transfer'))}
     ${routes.map((route) => drawCargo(g, route, small, taken))}
     ${total && hasRoom ? drawCount(...total, size) : nothing}`;
