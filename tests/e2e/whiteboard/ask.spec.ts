@@ -4,6 +4,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
 import { LOW_PHONE, PROJECTOR } from '../support/drawing';
 import { labelFaults } from '../support/labels';
+import { face } from '../support/page';
 import { SLOW, Whiteboard } from '../support/whiteboard';
 
 const POLICY = "script-src 'self' 'wasm-unsafe-eval'; style-src 'self'";
@@ -62,7 +63,7 @@ test('a teacher has a question’s link within four clicks, and a student answer
 
 test('a teacher can tick five requests, and no more', async ({ page }) => {
   const board = await Whiteboard.open(page);
-  await page.locator('dynamo-playground').evaluate(async ({ playground }) => {
+  await face(page, async (playground) => {
     for (let i = 0; i < 6; i++) {
       await playground.command({ get: { client: 'Ann', key: `key-${i}`, via: 'A' } });
       await playground.seek((await playground.state()).now_ms + 1000);
