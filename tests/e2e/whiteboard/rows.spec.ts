@@ -157,9 +157,9 @@ for (const engine of ENGINES) {
         // On real nodes, anti-entropy can be quicker than the handoff.
         const repair = /D has delivered a hinted replica|Anti-entropy repaired C/;
         await expect(board.caption).toContainText(repair, SLOW);
+        await expect(page.getByTestId('live')).toContainText(repair);
         await expect(suspicions(page)).toHaveCount(0, SLOW);
         await board.expectTruePicture(CART, CURRENT);
-        await expect(page.getByTestId('live')).toContainText(repair);
       });
     });
   }
