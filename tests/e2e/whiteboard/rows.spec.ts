@@ -154,8 +154,10 @@ for (const engine of ENGINES) {
         });
         await board.button('Restart C').click();
         expect(await hasLeftTooEarly).toBe(false);
-        // On real nodes, anti-entropy can be quicker than the handoff.
-        const repair = /D has delivered a hinted replica|Anti-entropy repaired C/;
+        // On workerd, anti-entropy can be quicker than the handoff.
+        const handoff = 'D has delivered a hinted replica';
+        const repair =
+          engine === 'workerd' ? RegExp(`${handoff}|Anti-entropy repaired C`) : handoff;
         await expect(board.caption).toContainText(repair, SLOW);
         await expect(page.getByTestId('live')).toContainText(repair);
         await expect(suspicions(page)).toHaveCount(0, SLOW);

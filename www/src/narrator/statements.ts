@@ -145,7 +145,7 @@ export interface ReturnedItem {
 
 /** The nodes with the highest and the lowest count of something. */
 export type Spread = Record<'most' | 'least', { node: string; count: number }> & {
-  /** Whether it leaves out members that are down. */
+  /** Whether some members are down, and so were not compared. */
   isOfRunning: boolean;
 };
 

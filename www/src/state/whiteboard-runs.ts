@@ -138,7 +138,8 @@ export async function copyRun(app: Deps & Pick<App, 'guide' | 'past'>): Promise<
   let board = continuation(app, { ...ring, title: NEW_WHITEBOARD.title, until_ms: UNTIL_MS_MAX });
   // A lesson that was made of a board has that board's R, W and cards only in its requests.
   if (detours) {
-    const [script, { now }] = [scenario.script ?? [], run.frame];
+    const script = scenario.script ?? [];
+    const { now } = run.frame;
     board.choices = { ...quorumsAt(script, now), drafts: draftsAt(script, now) };
   }
   let pause: OpeningPause = {};

@@ -115,13 +115,13 @@ export class Board {
     if (!report) return;
     // The actions may have come out differently.
     if (report.change.is !== 'action' && report.change.is !== 'quorum') this.#log.clear();
-    // A replay's sentence already counts the outcome of a request that is still pending.
     const tokens = this.ring.history?.tokens;
-    // The next replay opens its run before it reports.
+    // A later replay changes the tokens before it reports, and this sentence would describe its ring.
     const sentence = (): string | undefined =>
       this.ring.history?.tokens === tokens
         ? historySentence(run, report, storedSpreadOf(this.ring))
         : undefined;
+    // A replay's sentence already counts the outcome of a request that is still pending.
     this.#tell(sentence, report.is === 'replay');
     if (ui.selection.tab === 'node' && !run.nodeName(ui.selection.node)) this.openNode(-1);
   }

@@ -43,8 +43,9 @@ export class SentenceLog {
   /** A batch can end after the next action. */
   #withResult = (told: Told): Told => {
     const { isFinal, at_ms } = told;
+    if (isFinal) return told;
     const { fills = [], reads } = this.ring.batches ?? {};
-    const batch = !isFinal && [...fills, reads].find((one) => one?.began_ms === at_ms);
+    const batch = [...fills, reads].find((one) => one?.began_ms === at_ms);
     return batch ? this.#told(batchStatement(this.ring, batch), at_ms, 'action') : told;
   };
 

@@ -105,7 +105,7 @@ export class SimulatedHistory implements RingHistory {
     steps.drop(direction);
     const back = storedAs === undefined ? here : { ...here, storedAs: this.storedAs ?? null };
     steps.push(direction === 'undo' ? 'redo' : 'undo', back);
-    // Nothing is stored: the browser keeps the board with all that can be redone, until the next action.
+    // Undo and Redo leave the stored board alone, so it keeps the undone actions until the next one.
     if (storedAs !== undefined) asked.storedAs = storedAs;
     this.#tell({ is: direction, change });
   }
