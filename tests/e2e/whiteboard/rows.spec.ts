@@ -7,7 +7,7 @@ import { expect, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
 import { expectLegible } from '../support/drawing';
 import { expectShown, SETTINGS } from '../support/rows';
-import { ENGINES, SLOW, Whiteboard } from '../support/whiteboard';
+import { ENGINES, SLOW, Whiteboard, WORKERD } from '../support/whiteboard';
 
 const CART = 'cart:ann';
 const CURRENT = { A: 'current', B: 'current', C: 'current' };
@@ -156,8 +156,7 @@ for (const engine of ENGINES) {
         expect(await hasLeftTooEarly).toBe(false);
         // On workerd, anti-entropy can be quicker than the handoff.
         const handoff = 'D has delivered a hinted replica';
-        const repair =
-          engine === 'workerd' ? RegExp(`${handoff}|Anti-entropy repaired C`) : handoff;
+        const repair = engine === WORKERD ? RegExp(`${handoff}|Anti-entropy repaired C`) : handoff;
         await expect(board.caption).toContainText(repair, SLOW);
         await expect(page.getByTestId('live')).toContainText(repair);
         await expect(suspicions(page)).toHaveCount(0, SLOW);
