@@ -76,6 +76,22 @@ test('a teacher can tick five requests, and no more', async ({ page }) => {
   await expect(boxes.nth(5)).toBeDisabled();
 });
 
+test('the form asks about the new request after the last one was replaced', async ({ page }) => {
+  const board = await Whiteboard.open(page);
+  const ask = async (name: RegExp): Promise<void> => {
+    await board.click(board.button('Share'));
+    await board.click(board.button('Ask a question'));
+    await expect(page.getByRole('checkbox', { name })).toBeChecked();
+    await page.keyboard.press('Escape');
+  };
+  await board.send('Ann', 'Put', 'A, B and C store it.');
+  await ask(/^Ann writes/);
+  await board.click(page.getByRole('button', { name: /^Undo/ }));
+  await expect(board.caption).toContainText('You undid');
+  await board.send('Bob', 'Get', 'returned nothing');
+  await ask(/^Bob reads/);
+});
+
 test('the picture alone is light and legible in a column, under the documented policy @emulated', async ({
   page,
 }) => {

@@ -232,3 +232,22 @@ test('a restart during a write does not say that no node has a hint', async () =
   expect(tab.caption()).toMatch(/^C is back/);
   expect(tab.caption()).not.toContain('no node has a hint');
 });
+
+test('with R + W = N, a stale read does not blame the fallback node', async () => {
+  const tab = await openBoard();
+  await act(tab, { cut: { from: ['A', 'D'], to: ['B', 'C', 'E', 'F'] } }, 20_000);
+  tab.board.setQuorum('r', 1);
+  await tab.send('Ann', 'put');
+  await tab.send('Bob', 'get');
+  expect(tab.caption()).toMatch(/already succeeded\.$/);
+});
+
+test.each(['sloppy', 'strict'])(
+  'a change of W mentions fallback nodes only if they count (%s)',
+  async (quorum) => {
+    const tab = await boardWith({ quorum });
+    tab.board.setQuorum('w', 3);
+    expect(tab.caption()).toContain('overlap any W of them.');
+    expect(tab.caption().includes('fallback nodes')).toBe(quorum === 'sloppy');
+  },
+);
