@@ -87,7 +87,6 @@ test.for([
   ],
   ['a key in base64', BACKUP.replace('"key":"\\u00eb"', '"key_base64":"w6s="')],
   ['two exports', exported('a') + exported('ë')],
-  ['a missing end', BACKUP.slice(0, -9)],
 ] as const)('a backup with %s is compared by its keys', async ([, bytes]) => {
   writeFileSync(file, bytes);
   await expect(saveBackup(file, ring('a'))).rejects.toThrow('1 key in it');
@@ -102,12 +101,20 @@ test('a key that an older file lists only as deleted is no loss', async () => {
   expect(contents()).toEqual({ 'ring.jsonl': exported('') });
 });
 
-test('an unreadable file is replaced only by an export with keys', async () => {
-  writeFileSync(file, 'damaged');
-  await expect(saveBackup(file, ring('', 'a'))).rejects.toThrow('may be a damaged export');
-  expect(contents()).toEqual({ 'ring.jsonl': 'damaged', 'ring.jsonl.new': exported('') });
+test.for([
+  ['other text', 'my notes'],
+  ['a damaged line before a lost key', exported('abc').replace('"b"', '"b')],
+  ['a missing end', exported('ab').slice(0, -9)],
+] as const)('a file with %s is kept', async ([, text]) => {
+  writeFileSync(file, text);
+  await expect(saveBackup(file, ring('ab'))).rejects.toThrow('cannot be read as an export');
+  expect(contents()).toEqual({ 'ring.jsonl': text, 'ring.jsonl.new': exported('ab') });
+});
+
+test('an empty file, as mktemp makes it, is replaced', async () => {
+  writeFileSync(file, '');
   await saveBackup(file, ring('a'));
-  expect(readFileSync(file, 'utf8')).toBe(exported('a'));
+  expect(contents()).toEqual({ 'ring.jsonl': exported('a') });
 });
 
 test('a node that lists no tombstones is not said to have lost a key', async () => {

@@ -21,7 +21,6 @@ export class SavedElsewhere extends Mistake {}
 interface Listing {
   /** The keys with a value or a tombstone. */
   known: KeySet;
-  hasValues: boolean;
   /** False if a node of an earlier release has left them out. */
   hasTombstones: boolean;
 }
@@ -33,7 +32,7 @@ interface Listing {
 export async function saveBackup(file: string, pages: AsyncIterable<ExportPage>): Promise<void> {
   const target = existsSync(file) ? realpathSync(file) : resolve(file);
   const partial = `${target}.${process.pid}.partial`;
-  const listing = { known: new KeySet(`${partial}.keys`), hasValues: false, hasTombstones: true };
+  const listing = { known: new KeySet(`${partial}.keys`), hasTombstones: true };
   try {
     await writeWhole(partial, exportText(recorded(pages, listing)));
     await place(partial, target, listing);
@@ -50,7 +49,6 @@ async function* recorded(
     for (const one of page.records.concat(page.tombstones ?? [])) {
       listing.known.add(decodeBytes('key', one));
     }
-    listing.hasValues ||= page.records.length > 0;
     listing.hasTombstones &&= page.tombstones !== undefined;
     yield page;
   }
@@ -120,6 +118,5 @@ async function reasonToKeep(file: string, listing: Listing): Promise<string | nu
       ? `the ring has neither a value nor a tombstone for ${found}`
       : `the ring has no value for ${found}, and the node is too old to list deleted keys`;
   }
-  if (isReadable || listing.hasValues) return null;
-  return 'the ring has no keys, and the file may be a damaged export';
+  return isReadable ? null : 'it cannot be read as an export, and may be a damaged one';
 }
