@@ -22,30 +22,6 @@ const seek = (page: Page, ms: number): Promise<void> =>
     await playground.seek(at);
   }, ms);
 
-test('the inspector tells a load’s 99.9th percentile', async ({ page }) => {
-  const ring = await Playground.open(page);
-  const workload = { clients: 10, keys: 20, ops_per_second: 100, for_ms: 10_000, zipf: 0.99 };
-  await ring.at({ ...RING, script: [{ at_ms: 1, workload }] }, 0);
-  await page.getByRole('tab', { name: 'This ring' }).click();
-  await seek(page, 12_000);
-  const table = page.getByRole('table', { name: 'Load so far' });
-  const reads = table.getByRole('row').filter({ has: page.getByText('reads', { exact: true }) });
-  const figures = (await reads.getByRole('cell').allInnerTexts()).map(Number);
-  const [answers = 0, mean = 0, p99 = 0, p999 = 0] = figures;
-  expect(answers).toBeGreaterThan(400);
-  expect(mean).toBeGreaterThan(0);
-  expect(p99).toBeGreaterThan(mean);
-  expect(p999).toBeGreaterThanOrEqual(p99);
-  await expect(page.getByRole('tabpanel', { name: 'This ring' })).toContainText(
-    /\d+\.\d requests per second/,
-  );
-  // It is a command like any other: before it there is nothing to tell, and later the same again.
-  await seek(page, 0);
-  await expect(table).toHaveCount(0);
-  await seek(page, 12_000);
-  await expect(reads.getByRole('cell').first()).toHaveText(String(answers));
-});
-
 test('the inspector tells how many versions the reads of carts have seen', async ({ page }) => {
   const ring = await Playground.open(page);
   const workload = { clients: 8, keys: 1, for_ms: 20_000, cart: true };

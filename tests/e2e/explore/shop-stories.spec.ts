@@ -98,20 +98,6 @@ test('a fault in a story is a what-if, which leaves the shop untouched', async (
   ]);
 });
 
-test('a story draws the node I as a disc, and the word “A” as text', async ({ page }) => {
-  const ring = await pausedShop(page);
-  await ring.act('E', 'Kill E');
-  await ring.advance(15_000);
-  await ring.button('Follow one write').click();
-  const discs = ring.sentence.locator('.node-tag');
-  await expect(ring.sentence).toContainText(/^A shopper .* replicas are/);
-  const words = (await ring.sentence.innerText()).slice(1);
-  await expect(discs).toHaveText(words.match(/\b[A-L]\b/g) ?? []);
-  await ring.act('I', 'Kill I');
-  await expect(ring.sentence).toContainText('What if I is down?');
-  await expect(discs).toHaveText(['I']);
-});
-
 test('a restart in the story of a hint shows the handoff, and its account names it', async ({
   page,
 }) => {

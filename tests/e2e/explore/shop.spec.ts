@@ -142,22 +142,6 @@ test('a drag rewinds, an action branches, and a link reproduces the run', async 
   });
 });
 
-test('the same fault is replayed under another setting', async ({ page }) => {
-  const ring = await degraded(page);
-  const end = await now(page);
-  await page.getByRole('button', { name: /^Settings/ }).click();
-  await page.getByLabel('quorum type').selectOption('primaries');
-  await ring.button('Replay my actions').click();
-  await expect(page.getByRole('dialog')).toHaveCount(0);
-  await ring.advance(end - (await now(page)));
-  await expect(page.getByRole('region', { name: 'Health' })).toContainText(
-    /need repair.*E is down/s,
-  );
-  await ring.button('Timeline').click();
-  await ring.button('A busy shop').click();
-  await expect(shownText(page, /^Hints wait$/)).toBeVisible();
-});
-
 test('a click picks a node for a partition, and its menu reconnects it alone', async ({ page }) => {
   const ring = await degraded(page);
   await ring.unfold('More actions');

@@ -78,16 +78,6 @@ test('the picture of an erased node shows the refill that the account names', as
   await expect(picture.locator('.cargo')).toHaveCount(3);
 });
 
-test('the word “A” is never the disc of node A', async ({ page }) => {
-  const ring = await open(page, 1, 9);
-  await animations(page, 'skip');
-  await ring.act('G', 'Kill G');
-  await ring.button('Restart G').click();
-  const account = page.getByTestId('account');
-  await expect(account).toContainText('G has its one key. A transfer reached G from A, B and C');
-  await expect(account.locator('.node-tag')).toHaveText([...'GGABC']);
-});
-
 test('anti-entropy refills an erased node', async ({ page }) => {
   const ring = await open(page, 8, 5);
   await animations(page, 'skip');

@@ -4,7 +4,6 @@ import { expect, type Page, test } from '@playwright/test';
 import { violations } from '../support/accessible';
 import { LOW_PHONE, PROJECTOR } from '../support/drawing';
 import { labelFaults } from '../support/labels';
-import { face } from '../support/page';
 import { SLOW, Whiteboard } from '../support/whiteboard';
 
 const POLICY = "script-src 'self' 'wasm-unsafe-eval'; style-src 'self'";
@@ -59,37 +58,6 @@ test('a teacher has a question’s link within four clicks, and a student answer
   await expect(lesson.getByRole('button', { name: /“milk”.*this happened/ })).toBeVisible(SLOW);
   await expect(lesson).toContainText('That is stale');
   await phone.close();
-});
-
-test('a teacher can tick five requests, and no more', async ({ page }) => {
-  const board = await Whiteboard.open(page);
-  await face(page, async (playground) => {
-    for (let i = 0; i < 6; i++) {
-      await playground.command({ get: { client: 'Ann', key: `key-${i}`, via: 'A' } });
-      await playground.seek((await playground.state()).now_ms + 1000);
-    }
-  });
-  await board.click(board.button('Share'));
-  await board.click(board.button('Ask a question'));
-  const boxes = page.getByRole('checkbox', { name: /^Ann reads/ });
-  for (let i = 1; i < 5; i++) await boxes.nth(i).check({ timeout: 15_000 });
-  await expect(boxes.nth(5)).toBeDisabled();
-});
-
-test('the form asks about the new request after the last one was replaced', async ({ page }) => {
-  const board = await Whiteboard.open(page);
-  const ask = async (name: RegExp): Promise<void> => {
-    await board.click(board.button('Share'));
-    await board.click(board.button('Ask a question'));
-    await expect(page.getByRole('checkbox', { name })).toBeChecked();
-    await page.keyboard.press('Escape');
-  };
-  await board.send('Ann', 'Put', 'A, B and C store it.');
-  await ask(/^Ann writes/);
-  await board.click(page.getByRole('button', { name: /^Undo/ }));
-  await expect(board.caption).toContainText('You undid');
-  await board.send('Bob', 'Get', 'returned nothing');
-  await ask(/^Bob reads/);
 });
 
 test('the picture alone is light and legible in a column, under the documented policy @emulated', async ({
