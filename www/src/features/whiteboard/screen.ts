@@ -8,12 +8,15 @@ import { styles as cardStyles } from '../../ui/key-form/key-form';
 import { guideColumn, type Region, type Screen, type Tab } from '../../ui/mode';
 import { type Board, CLIENTS, type Client } from './board';
 import { footer, ringControls, scriptFooter, togglePause } from './controls';
+import controlStyles from './controls.css?inline';
 import { dataControls } from './data-controls';
 import { lowerPanel } from './inside';
+import narrowStyles from './narrow.css?inline';
 import { storesTable } from './stores';
-import ownStyles from './whiteboard.css?inline';
+import storesStyles from './stores.css?inline';
+import layoutStyles from './whiteboard.css?inline';
 
-export const styles = cardStyles + ownStyles;
+export const styles = cardStyles + layoutStyles + storesStyles + controlStyles + narrowStyles;
 
 /** What the page around the whiteboard adds to it, or replaces. */
 export interface Surroundings {
