@@ -199,8 +199,8 @@ interface Pending extends Request {
 
 type Shown = Focus & { transfers: Transfers | null; labelling: Labelling };
 
-/** With `isShared`, nodes that store the same have one card. */
-type Fit = Omit<Style, 'isShort'> & { isShared?: boolean };
+/** With `isShared`, nodes that store the same have one card. `isBare` omits the replicas' titles. */
+type Fit = Omit<Style, 'isShort'> & { isShared?: boolean; isBare?: boolean };
 
 /** Lists the ways to set the labels, best first: each size as it is, and then wrapped. */
 function* fitsOf(g: Geometry, isStory: boolean): Generator<Fit> {
@@ -218,8 +218,11 @@ function* fitsOf(g: Geometry, isStory: boolean): Generator<Fit> {
     for (const isNarrow of [false, true]) yield { size, scale, isNarrow };
     if (size <= FONT_MIN_PX) break;
   }
-  // Values as small as titles are the last resort.
+  // The last resorts are values as small as titles, and then values without titles.
   for (const isNarrow of [false, true]) yield { size: 11, scale: 1, isNarrow };
+  for (const size of [FONT_MIN_PX, 11]) {
+    for (const isNarrow of [false, true]) yield { size, scale: 1, isNarrow, isBare: true };
+  }
 }
 
 /** Draws the labels at the largest size at which each has a proper position. */
@@ -229,6 +232,8 @@ function labels(app: Deps, g: Geometry, view: KeyView | null, focus: Shown, take
 
   let best: Outcome<Pending> = { placed: [], faults: Infinity };
   for (const fit of fitsOf(g, Boolean(app.ui?.spotlight))) {
+    // A title is worth a leader line, but not a hidden node.
+    if (fit.isBare && best.placed.every(([one, { isClear }]) => isClear || one.isOptional)) break;
     const outcome = placeAll(g, taken, pendingLabels(app, g, view, focus, fit));
     if (outcome.faults < Math.floor(best.faults)) best = outcome;
     if (best.faults < 1) break;
@@ -302,6 +307,7 @@ function pendingLabels(app: Deps, g: Geometry, view: KeyView | null, focus: Show
     hasClocks,
     isNumbered: g.onCircle && !isShop(run),
     hasPlaces,
+    isBare: fit.isBare,
     isNamed: isReported ? isShop(run) : g.nodes > 8,
     namesMissing: !hasClients,
     hasTimestamps: !hasClients,

@@ -105,6 +105,8 @@ export interface ReplicaDetail {
   isNumbered: boolean;
   /** Whether to say where a node runs, if that is known. */
   hasPlaces: boolean;
+  /** Omits a title that would only say "replica". */
+  isBare?: boolean;
   /** Whether a replica that has only some of the siblings says so. */
   namesMissing?: boolean;
   /** Whether a version shows its timestamp, under last write wins. */
@@ -179,7 +181,8 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
       state === 'concurrent' && !isHint && concurrency,
     ];
     const note = notes.filter(Boolean).join(', ');
-    const status = note ? [role.replace(/^replica ?/, ''), note] : [role];
+    const plainRole = detail.isBare && copy.role.is === 'replica' ? '' : role;
+    const status = note ? [role.replace(/^replica ?/, ''), note] : [plainRole];
     const owner = detail.isNamed && run.nodeName(node);
     // A longer note leaves no room for the place.
     const hasPlace = detail.hasPlaces && note.length <= 'concurrent'.length;
@@ -196,7 +199,7 @@ export function replicaLabels(run: RunView, view: KeyView, detail: ReplicaDetail
       look: `stored is-${state} ${tintOf(node, tintsOf(run.snap))} ${isHint ? 'is-hint' : ''}
         ${medium === 'memory' ? 'is-buffered' : ''} ${copy.isResurrected ? 'is-back' : ''}`,
       lines: [
-        { kind: 'role', text },
+        ...(text ? [{ kind: 'role' as const, text }] : []),
         ...(state === 'unknown'
           ? [UNKNOWN]
           : isShop(run) && isShopCart(view.key)
