@@ -58,6 +58,8 @@ struct InFlight {
     bytes: usize,
     /// The bytes in flight when it was sent, its own included.
     queued: usize,
+    /// How long the link had already been carrying those bytes.
+    head_start: Span,
     sent_at: Instant,
     /// The most bytes of records in its response.
     response_bytes: usize,
@@ -65,6 +67,16 @@ struct InFlight {
     next_probe: u32,
     /// Whether its task has stopped waiting for it.
     is_abandoned: bool,
+}
+
+impl InFlight {
+    /// Estimates the bytes that crossed the link while it waited. A step that follows a large
+    /// record just before that is acknowledged returns quickly, even on a slow link.
+    fn crossed_in(&self, took: Span) -> usize {
+        let ahead = (self.queued - self.bytes) as u64;
+        let early = ahead.saturating_mul(self.head_start.0) / (self.head_start + took).0.max(1);
+        self.queued - early as usize
+    }
 }
 
 /// What an acknowledgement has shown.
@@ -125,10 +137,12 @@ impl Link {
         self.bytes += bytes;
         // A peer asks for more records only when the previous ones have arrived.
         let queued = if id.kind == Kind::Probe { bytes } else { self.bytes };
+        let busy_since = self.steps.front().map_or(now, |it| it.sent_at.max(self.acknowledged_at));
         let step = InFlight {
             id,
             bytes,
             queued,
+            head_start: now - busy_since,
             sent_at: now,
             response_bytes: 0,
             next_probe,
@@ -168,9 +182,10 @@ impl Link {
         // Both are lower bounds of the link's rate. The second is closer on a long, idle link.
         let carried =
             |bytes: usize, span: Span| (bytes as u64).saturating_mul(target.0) / span.0.max(1);
+        let crossed = step.crossed_in(took);
         let window =
-            carried(step.queued, took).max(carried(step.bytes, Span(took.0 - self.round_trip.0)));
-        let window = window.min(GROWTH_MAX * step.queued as u64).min(WINDOW_MAX as u64) as usize;
+            carried(crossed, took).max(carried(step.bytes, Span(took.0 - self.round_trip.0)));
+        let window = window.min(GROWTH_MAX * crossed as u64).min(WINDOW_MAX as u64) as usize;
         self.window = if took > target { window } else { window.max(self.window) };
         let is_saturated = took > target && step.queued >= WINDOW_MIN;
         self.is_draining |= is_saturated && is_expired && id.kind != Kind::Probe;

@@ -51,6 +51,26 @@ fn the_window_fills_a_link_and_keeps_its_queue_short() {
 }
 
 #[test]
+fn a_small_step_behind_a_large_record_does_not_make_a_slow_link_look_fast() {
+    const RATE: usize = 250;
+    let probe = StepId { kind: Kind::Probe, sequence: 0 };
+    let compare = StepId { kind: Kind::AntiEntropy, sequence: 0 };
+    for delay in 0..416 {
+        // The round trip is 16 ms, and the record needs 400 ms more.
+        let mut link = Link::default();
+        link.on_sent(at(0), probe, 0, 0);
+        link.on_response(at(16), probe);
+        link.on_sent(at(100), hint(0), 400 * RATE, 0);
+        link.on_sent(at(100 + delay), compare, 0, 0);
+        link.on_response(at(516), hint(0));
+        let answered = at(516.max(116 + delay));
+        link.on_response(answered, compare);
+        let window = link.window(answered);
+        assert!(window <= 116 * RATE, "{window} bytes, after a delay of {delay} ms");
+    }
+}
+
+#[test]
 fn an_idle_link_forgets_that_it_was_fast() {
     let mut link = Link::default();
     link.on_sent(at(0), hint(0), 1 << 20, 0);
