@@ -31,7 +31,7 @@ fn kept_start(name: &str, config: &str) -> Start {
 fn the_journals_of_every_release_open_whole_and_every_node_gives_every_key() {
     [
         ".", "dotted", "settings", "c9286ce", "5d2960c", "5231e89", "68ead2f", "format-2",
-        "f505fc1", "31ccc51", "8a4de52", "b383f9d", "0826de5", "906b491", "9845da1",
+        "f505fc1", "31ccc51", "8a4de52", "b383f9d", "0826de5", "906b491", "9845da1", "371f6d3",
     ]
     .map(kept_in)
     .into_iter()
