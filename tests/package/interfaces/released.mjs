@@ -5,16 +5,9 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { inRoot } from '../../../tools/lib/paths.mjs';
 
-const RELEASE = '9845da1';
+const RELEASE = '371f6d3';
 /** Facts that were broken on purpose, which Upgrading lists. Empty it when `RELEASE` moves. */
-const DELIBERATE_BREAKS = [
-  // Real nodes keep their tombstones, so a removed node has no reason to withhold its data.
-  /\b((is_)?withholding|withheld)\b/,
-  // Only nodes of older releases were full without a cause.
-  /\.cause\.enum\.\* = unknown$/,
-  // A generated copy of `PredicateForm`, which no entry point exported. Users need no step.
-  /\bPredicateForm1\b/,
-];
+const DELIBERATE_BREAKS = [];
 
 /** `RECORD_INTERFACES=COMMIT` also saves the facts, for a new release. It overwrites no file. */
 export function assertReleased(name, facts, { atLeast }) {
