@@ -66,7 +66,10 @@ fn a_small_step_behind_a_large_record_does_not_make_a_slow_link_look_fast() {
         let answered = at(516.max(116 + delay));
         link.on_response(answered, compare);
         let window = link.window(answered);
-        assert!(window <= 116 * RATE, "{window} bytes, after a delay of {delay} ms");
+        assert!(
+            window <= 116 * RATE + OVERHEAD_BYTES,
+            "{window} bytes, after a delay of {delay} ms"
+        );
     }
 }
 

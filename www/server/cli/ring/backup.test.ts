@@ -107,8 +107,12 @@ test.for([
   ['a missing end', exported('ab').slice(0, -9)],
 ] as const)('a file with %s is kept', async ([, text]) => {
   writeFileSync(file, text);
-  await expect(saveBackup(file, ring('ab'))).rejects.toThrow('cannot be read as an export');
-  expect(contents()).toEqual({ 'ring.jsonl': text, 'ring.jsonl.new': exported('ab') });
+  for (const deleted of ['', null]) {
+    await expect(saveBackup(file, ring('ab', deleted))).rejects.toThrow(
+      'cannot be read as an export',
+    );
+    expect(contents()).toEqual({ 'ring.jsonl': text, 'ring.jsonl.new': exported('ab') });
+  }
 });
 
 test('an empty file, as mktemp makes it, is replaced', async () => {
