@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import { named, TOPICS, UNITS } from '../../state/content/catalogue';
-import { minutesOf, TERM } from '../../state/content/format';
+import { TERM } from '../../state/content/format';
 import { entryOf, termsIn } from '../../state/content/glossary';
 import { CLOSING, LECTURE_PARTS, screensIn } from '../../state/content/lecture';
 import { LESSONS, type Lesson, lectureAfter } from '../../state/content/lessons';
+import { minutesOf } from '../../state/content/minutes';
 import { splitTitle } from '../../state/content/scenarios';
 import { screenOf } from '../../state/content/screens';
 import { lessonToContinue, progressOf } from '../../state/guide/progress';

@@ -1,9 +1,9 @@
 /** The lessons, in the order to take them. Loaded when somebody looks for one. */
 
 import { code, puzzles } from '../../../content/catalogue.json';
-import { minutesOf } from './format';
 import { FORMER } from './former-lessons';
 import { termsIn } from './glossary';
+import { minutesOf } from './minutes';
 import type { ScenarioJson } from './scenarios';
 
 export interface Lesson {

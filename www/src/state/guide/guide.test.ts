@@ -1,5 +1,6 @@
 import { beforeEach, expect, test, vi } from 'vitest';
-import { type Goal, minutesOf, type Predicate, type Step } from '../content/format';
+import type { Goal, Predicate, Step } from '../content/format';
+import { minutesOf } from '../content/minutes';
 import type { ScenarioJson } from '../content/scenarios';
 import { screensOf } from '../content/screens';
 import { Guide } from './guide';
