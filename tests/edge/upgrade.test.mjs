@@ -197,13 +197,23 @@ test('a ring is upgraded during a removal, and loses nothing', async (t) => {
   for (const key of keys) assert.deepEqual((await read(c.client, key)).values, [key], key);
 });
 
-test('a node of the last release does not connect to this one, until it is upgraded', async (t) => {
+// The wire version is the last release's. Once it rises, expect C among A's `conflicts` instead.
+test('a node that is left on the last release exchanges replicas with upgraded ones', async (t) => {
   const members = await ringOf(t, [...'ABC'], { program, timers });
   const [a, b, c] = members;
   await upgrade([a, b]);
-  await statusWhen(a.client, ({ conflicts }) => conflicts.some(({ name }) => name === 'C'));
+  await untilHealthy(a);
+  for (const [writer, reader] of [
+    [a, c],
+    [c, a],
+  ]) {
+    const path = `/keys/${writer.name}`;
+    assert.equal((await writer.client.ask('PUT', `${path}?w=3`, { body: 'v' })).status, 204);
+    assert.equal((await reader.client.ask('GET', `${path}?r=3`)).text, 'v');
+  }
   await upgrade([c]);
   assert.match((await untilHealthy(a)).stdout, /^3 members/m);
+  for (const key of 'AC') assert.deepEqual((await read(c.client, key)).values, ['v']);
 });
 
 test('a ring with zones is upgraded while nodes join, and loses nothing', async (t) => {
