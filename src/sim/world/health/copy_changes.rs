@@ -30,8 +30,9 @@ pub(super) struct CopyChanges {
     has_all_keys: bool,
     /// Oldest first. The key in a [`CopyChange`] is filled in when it is asked for.
     changes: VecDeque<(Key, CopyChange)>,
-    /// How many records of a range one node has sent another in their present exchange.
-    sent: Vec<((NodeId, NodeId, PartitionId), u32)>,
+    /// The keys of a range that one node has sent another in their present exchange. If both have
+    /// begun one, a key may be sent twice.
+    sent: Map<(NodeId, NodeId, PartitionId), Map<Key, ()>>,
 }
 
 impl CopyChanges {
@@ -46,14 +47,11 @@ impl CopyChanges {
         match (notice, notice.detail()) {
             (&Notice::Compared { with, .. }, _) if !this.sent.is_empty() => {
                 let is_other = |from, to| (from, to) != (node, with) && (from, to) != (with, node);
-                Rc::make_mut(this).sent.retain(|&((from, to, _), _)| is_other(from, to));
+                Rc::make_mut(this).sent.retain(|&(from, to, _), _| is_other(from, to));
             }
             (Notice::RecordSent { to, key, .. }, _) => {
-                let (sent, route) = (&mut Rc::make_mut(this).sent, (node, *to, partition_of(key)));
-                match sent.iter_mut().find(|(other, _)| *other == route) {
-                    Some((_, count)) => *count += 1,
-                    None => sent.push((route, 1)),
-                }
+                let route = (node, *to, partition_of(key));
+                Rc::make_mut(this).sent.entry(route).or_default().insert(key.clone(), ());
             }
             (_, Some(Detail::Changed { key, hint_for, record, cause }))
                 if cause.mechanism != Mechanism::Write && this.follows(key) =>
@@ -61,13 +59,13 @@ impl CopyChanges {
                 let partition = partition_of(key);
                 let is_compared = cause.mechanism == Mechanism::AntiEntropy;
                 let route = cause.peer.filter(|_| is_compared).map(|peer| (peer, node, partition));
-                let sent = this.sent.iter().find(|(other, _)| Some(*other) == route);
+                let sent = route.and_then(|route| this.sent.get(&route));
                 let keys = view.store().partition(partition).map_or(0, |it| it.len() as u32);
                 let change = CopyChange {
                     peer: cause.peer.map(|peer| peer.0),
                     is_removed: record.is_none(),
                     is_refill: is_compared && view.is_restoring_disk(),
-                    range: sent.map(|&(_, sent)| RangeRepair { sent, keys }),
+                    range: sent.map(|sent| RangeRepair { sent: sent.len() as u32, keys }),
                     ..change_of(node, at, *hint_for, cause.mechanism.into())
                 };
                 Rc::make_mut(this).push(key, change);

@@ -80,6 +80,20 @@ test('with one key in its range, anti-entropy says that the trees saved nothing'
   );
 });
 
+test('one stale key counts once, even if two exchanges send it at the same time', async () => {
+  const tab = await openBoard();
+  await act(tab, { switch: { anti_entropy: false } });
+  await act(tab, { fill: { from: 1, to: 120 } }, 3000);
+  await loseHint(tab);
+  for (let i = 0; i < 8; i++) {
+    await tab.wait(7 * i);
+    await act(tab, { switch: { anti_entropy: true } }, 20_000);
+    expect(tab.caption()).toMatch(/ sent 1 of the range’s 24 keys\.$/);
+    await tab.board.go('undo');
+    await tab.settle();
+  }
+});
+
 test('a lost replica and its refill are named', async () => {
   const tab = await openBoard();
   await tab.send('Ann', 'put');
