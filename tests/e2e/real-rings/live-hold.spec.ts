@@ -232,6 +232,7 @@ const ENDINGS: Record<string, (live: Live) => Promise<unknown>> = {
   'the stress test': async (live) => {
     const { page } = live;
     await live.useTool('Stress test');
+    await expect(page).toHaveTitle(/^Stress test/, SLOW);
     await page.getByRole('button', { name: /^Whiteboard/ }).click();
   },
   'following gossip': async (live) => {
