@@ -1,10 +1,12 @@
 // A ring is founded once: by a node that generates the secret, or by `ring init`.
 
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { zstdCompressSync } from 'node:zlib';
 import { bundleWorker, startWorkerd } from '../../tools/lib/edge.mjs';
+import { inRoot } from '../../tools/lib/paths.mjs';
 import { denoProgram } from './support/deno.mjs';
 import { Member, nodeProgram } from './support/members.mjs';
 import { observe } from './support/observer.mjs';
@@ -142,20 +144,28 @@ test('objects wait for `ring init`, and after a loss of storage for a member', a
   assert.equal((await any.get('missing')).status, 404);
 });
 
+async function inject(t, client, kind) {
+  const { observer, node } = await observe(t, `${client.url.replace('http', 'ws')}/socket`, SECRET);
+  await observer.call(node, 'fault', { kind });
+  observer.close();
+}
+
 test('objects whose disks were all erased found their ring again, even after a restart', async (t) => {
   const [port, data] = [await freePort(), folder(t)];
   const { runtime, at, any } = await deploy(t, port, data);
   await any.found();
   await at('B').whole(2);
-  const inject = async (name, kind) => {
-    const address = `${at(name).url.replace('http', 'ws')}/socket`;
-    const { observer, node } = await observe(t, address, SECRET);
-    await observer.call(node, 'fault', { kind });
-    observer.close();
-  };
-  for (const name of 'AB') await inject(name, 'lose-disk');
+  for (const name of 'AB') await inject(t, at(name), 'lose-disk');
   await runtime.dispose();
   await deploy(t, port, data);
-  for (const name of 'AB') await inject(name, 'restart');
+  for (const name of 'AB') await inject(t, at(name), 'restart');
+  await at('A').whole(2);
+});
+
+test('the sample of erased objects, as 0.15.0 stores them, founds its ring again', async (t) => {
+  const data = folder(t);
+  execFileSync('tar', ['-xzf', inRoot('tests/fixtures/erased-objects.tar.gz'), '-C', data]);
+  const { at } = await deploy(t, await freePort(), data);
+  for (const name of 'AB') await inject(t, at(name), 'restart');
   await at('A').whole(2);
 });
