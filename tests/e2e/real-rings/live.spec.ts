@@ -79,7 +79,7 @@ test('a partition makes siblings, and a lost disk is refilled', async ({ page })
   await live.expectCopies({ A: merged, B: merged, C: merged });
 
   await live.choose('B', 'Lose the disk');
-  await expect(live.label('B')).toHaveAccessibleName(/down.*; empty$/);
+  await expect(live.label('B')).toHaveAccessibleName(/down.*; empty; ✕ its disk failed$/);
   await live.node('B').press('k');
   await live.expectCopies({ A: merged, B: merged, C: merged });
 });
@@ -145,7 +145,8 @@ test('a ring keeps the settings of Start over, and new nodes take them', async (
 
   await live.startOver({ N: '2', W: '1', Versioning: 'last write wins', Quorum: 'strict quorum' });
   await live.press('Add milk');
-  await live.expectCopies({ A: 'milk', B: 'milk' });
+  const stamped = expect.stringMatching(/^\d\d:\d\d:\d\d\.\d+ \| milk$/);
+  await expect.poll(() => live.drawn(), SLOW).toEqual({ A: stamped, B: stamped });
   await page.reload();
   const settings = 'N = 2, R = 2, W = 1, last write wins, strict quorum';
   await page.getByText('Hosts and tools').click();
