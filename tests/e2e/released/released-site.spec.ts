@@ -72,7 +72,8 @@ test('progress, runs and journals survive the update from the last release', asy
   await site.expectOfflineCopy(released);
 });
 
-test('a tab of this release is refused by a tab of the last one, and takes over when that closes', async ({
+// The wire version is the last release's. Once it rises, expect a refusal in the caption instead.
+test('a tab of this release shows the ring of a tab of the last one, and takes over when that closes', async ({
   site,
 }) => {
   const { host, context } = site;
@@ -87,10 +88,7 @@ test('a tab of this release is refused by a tab of the last one, and takes over 
   host.files = without(new Map([...released, ...current]), /offline\.js/);
   const fresh = new Live(await context.newPage());
   await fresh.page.goto(`${host.url}?live&new`);
-  await expect(fresh.caption).toContainText(
-    'another tab refused this page: incompatible release',
-    SLOW,
-  );
+  await expect.poll(() => fresh.drawn(), SLOW).toEqual(copies);
   await old.page.close();
   await expectRelease(fresh.page, current);
   await fresh.expectCopies(copies);
