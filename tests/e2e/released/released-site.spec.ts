@@ -91,6 +91,7 @@ test('a tab of this release shows the ring of a tab of the last one, and takes o
   await expect.poll(() => fresh.drawn(), SLOW).toEqual(copies);
   await old.page.close();
   await expectRelease(fresh.page, current);
+  await fresh.press('Restart 6 nodes');
   await fresh.expectCopies(copies);
   await face(fresh.page, (it) => it.command({ join: { name: '' } }));
   await expect(fresh.node('G')).toHaveAccessibleName(/, up,/, SLOW);
