@@ -22,6 +22,10 @@ async function loseHint(board: Whiteboard): Promise<void> {
   await board.send('Ann', 'Put', 'D keeps a hint for C');
   await board.act('D', 'Lose the disk');
   await expect(board.caption).toContainText('Its hint of cart:ann for C is gone', SLOW);
+  // D may have sent the hint just before, and a restart of C at once would still receive it.
+  const now = async () => (await board.state()).now_ms;
+  const lostAt = await now();
+  await expect.poll(now, SLOW).toBeGreaterThan(lostAt + 500);
   await board.act('C', 'Restart C');
 }
 
