@@ -7,9 +7,10 @@ export default {
   mutate: [
     'www/shared/{host,links,observer,practice,stress}/**/*.ts',
     'www/shared/{csv,exact-number,position-labels}.ts',
-    'www/src/state/{cart,narrator,narrator-live,ring-address}.ts',
+    'www/src/narrator/*.ts',
+    'www/src/state/ring-address.ts',
     'www/src/state/guide/*.ts',
-    '!**/{*.test,test-support}.ts',
+    '!**/{*.test,*test-support}.ts',
   ],
   // Texts and tables are no decisions.
   mutator: { excludedMutations: ['StringLiteral', 'ObjectLiteral', 'ArrayDeclaration', 'Regex'] },
