@@ -70,8 +70,8 @@ struct InFlight {
 }
 
 impl InFlight {
-    /// Estimates the bytes that crossed the link while it waited. A step that follows a large
-    /// record just before that is acknowledged returns quickly, even on a slow link.
+    /// Estimates the bytes that crossed the link between this step and its response. If a large
+    /// record ahead of it had nearly arrived, the response comes quickly even on a slow link.
     fn crossed_in(&self, took: Span) -> usize {
         let ahead = (self.queued - self.bytes) as u64;
         let early = ahead.saturating_mul(self.head_start.0) / (self.head_start + took).0.max(1);

@@ -15,8 +15,8 @@ export const usage = (invocation: string): string => `Usage: ${invocation} [FILE
 
 Writes every key with its siblings and metadata as JSON Lines, to FILE or standard output.
 Fails if a node is down. FILE is replaced only by a complete export, which only you can read.
-If FILE is no export, or has a key that the ring neither stores nor has deleted, the command keeps
-FILE, saves the export as FILE.new, and exits with status 1.
+If FILE is not an export, or has a key that the ring neither stores nor has deleted, the command
+keeps FILE, saves the export as FILE.new, and exits with status 1.
 
   --allow-down         skip nodes that are down, if every partition has another replica
 ${CONNECTION_USAGE}`;

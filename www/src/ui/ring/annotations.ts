@@ -232,7 +232,7 @@ function labels(app: Deps, g: Geometry, view: KeyView | null, focus: Shown, take
 
   let best: Outcome<Pending> = { placed: [], faults: Infinity };
   for (const fit of fitsOf(g, Boolean(app.ui?.spotlight))) {
-    // A title is worth a leader line, but not a hidden node.
+    // Titles are omitted only if a card would otherwise overlap a node or another label.
     if (fit.isBare && best.placed.every(([one, { isClear }]) => isClear || one.isOptional)) break;
     const outcome = placeAll(g, taken, pendingLabels(app, g, view, focus, fit));
     if (outcome.faults < Math.floor(best.faults)) best = outcome;

@@ -1,6 +1,6 @@
 /**
  * The picture of a ring, simulated or live: ranges, nodes, values, hints and messages in flight.
- * It draws what the run store holds. The simulator's stage extends it with its instruments.
+ * It draws what the run store holds. The simulator's stage adds its own instruments.
  */
 
 import { html, nothing, svg, type TemplateResult } from 'lit';
