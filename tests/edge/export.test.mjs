@@ -178,9 +178,9 @@ test('backups survive handling', async (t) => {
 
 async function copy(t, source, target) {
   const file = `${folder(t)}/backup.jsonl`;
-  await source.put('zoë', 'café 🛒');
   await source.put('unwanted', 'v');
-  writeFileSync(file, 'an earlier backup', { mode: 0o644 });
+  writeFileSync(file, (await ring(source, ['export'])).stdout, { mode: 0o644 });
+  await source.put('zoë', 'café 🛒');
   // Windows needs a privilege for symbolic links.
   const path = process.platform === 'win32' ? file : `${file}.link`;
   if (path !== file) symlinkSync(file, path);

@@ -52,6 +52,9 @@ test('a board outlives its tab, and returns from the list and from a file', asyn
   await expect(pear).toBeVisible();
   await expect(page.locator('.ring .node')).toHaveCount(6);
 
+  // This board waits behind the list of scenarios, so it has to differ from the file.
+  await board.press('R = 3');
+  await expect(board.caption).toContainText('R = 3');
   await page.goto('/?scenarios');
   const choosing = page.waitForEvent('filechooser');
   await page.getByRole('button', { name: /^Open a file/ }).click();
