@@ -85,6 +85,9 @@ for (const { name, use } of SETTINGS) {
       await board.click(board.button('Show the trees', page.locator('.board-footer')));
       await expect(page).toHaveURL(/view=merkle/);
       await expect(board.caption).toContainText(`sends C ${sent}`);
+      const trees = page.getByRole('region', { name: 'Merkle trees' });
+      await expect(trees).toContainText('Leaves');
+      expect(await trees.evaluate((it) => it.scrollWidth - it.clientWidth)).toBe(0);
       expect(board.takeClicks()).toBeLessThanOrEqual(3);
     });
 
