@@ -2,9 +2,11 @@
 
 import { Peer } from '../../www/pkg/dynamo_peer.js';
 import { Sim } from '../../www/pkg/dynamo_playground.js';
+import { FAULT_MS } from '../../www/shared/observer/fault-time';
 import { seenIn, Witness } from '../../www/src/account/oracle-witness.test-support';
 import { Board } from '../../www/src/features/whiteboard/board';
 import { openBoard } from '../../www/src/features/whiteboard/test-support';
+import { partitionOf, restartsAt } from '../../www/src/live/observing/members';
 import { LiveRing } from '../../www/src/live/ring';
 import { NEW_WHITEBOARD, restoreWhiteboard } from '../../www/src/state/whiteboard-runs';
 import { RING } from '../stack/machines.mjs';
@@ -77,6 +79,7 @@ function replayedChanges({ kept, frame }, key) {
 /**
  * Each calls `visit` with a page. Its `settle` returns whether a check has come true in the time
  * that the engine's picture may lag. `closeTab` is absent if no node can run in another tab.
+ * `extendFaults` keeps the faults of a server's nodes from ending by themselves.
  */
 export const BOARDS = {
   async simulated({ n, versioning }, visit) {
@@ -147,6 +150,13 @@ export const BOARDS = {
           run: (what, act) => one.run(what, act),
           pass: (ms) => scheduler.pass(Math.max(ms, 100)),
           settle: (isTrue) => scheduler.until(() => isAtRest(one) && isTrue(), LAG_MS, 500),
+          async extendFaults() {
+            const { commands, ring } = one;
+            const endsSoon = (at_ms) => at_ms < performance.now() + FAULT_MS;
+            for (const { name } of ring.members.filter((it) => it.state === 'killed'))
+              if (endsSoon(restartsAt(ring.member(name)))) await commands.extendKill(name);
+            if (endsSoon(partitionOf(ring.members)?.endsAt)) await commands.extendPartition();
+          },
           onCut(side) {
             one.side = side;
           },

@@ -31,6 +31,8 @@ class Walker {
   expected = ['placement'];
   /** The replicas of the table's keys before the latest join or removal. */
   formerReplicas = undefined;
+  /** The other side must then add no node. */
+  hasLeftInPartition = false;
   told = new Set();
   /** Each named key's copies at the last check, unless a write of it was under way. */
   copies = new Map();
@@ -102,8 +104,10 @@ class Walker {
     await page.pass(13_000);
     const isRefused = page.truth(CART).members.length === members.length;
     expect(isRefused, board.ring.ui.notice).toBe(board.ring.ui.notice !== '');
-    if (kind === 'join' && sides) expect(isRefused).toBe(!board.ring.sideOfNewNode);
+    if (kind === 'join' && sides && !this.hasLeftInPartition)
+      expect(isRefused).toBe(!board.ring.sideOfNewNode);
     if (isRefused) return;
+    this.hasLeftInPartition ||= kind === 'leave' && Boolean(sides);
     this.expected = [kind];
     this.formerReplicas = former;
   }
@@ -131,6 +135,7 @@ class Walker {
     const repair = async () => {
       await this.act(remedy.commands, 'recovery');
       page.onCut?.(null);
+      this.hasLeftInPartition = false;
       await page.settle(() => !board.remedy);
       expect(board.remedy, 'one click ends all faults').toBeUndefined();
     };
@@ -336,6 +341,7 @@ describe.each(Object.keys(BOARDS))('on %s nodes', (engine) => {
     return BOARDS[engine](ring, async (page) => {
       const walker = new Walker(page, seed);
       for (let step = 0; step < ACTIONS; step++) {
+        if (page.extendFaults) await page.run('extend the faults', page.extendFaults);
         await walker.next(step)();
         await page.pass(walker.rng.pick(WAITS_MS));
         await walker.check();

@@ -145,6 +145,34 @@ test('a node joins on the side that the port has announced', () =>
     expect(board.statement.side).toEqual(side);
   }));
 
+test.each([
+  ['G joins', [{ join: { name: '' } }], 'ABCDEFG', [{ leave: { node: 'A' } }], 'BCDEFG'],
+  ['A leaves', [{ leave: { node: 'A' } }], 'BCDEF', [{ join: { name: '' } }], 'BCDEFG'],
+])('after %s, the other side of a partition changes no members', (_, first, shown, second, last) =>
+  withBoard({}, async (one, board) => {
+    const act = async (commands) => {
+      await one.run(JSON.stringify(commands), () => board.act(commands));
+      await one.world.scheduler.pass(13_000);
+    };
+    await act([{ cut: { from: [...'ABCD'], to: [...'EF'] } }]);
+    await act(first);
+    await act(second);
+    expect(board.ring.ui.notice).toContain('End the network partition first');
+    expect(board.members.join('')).toBe(shown);
+    for (const [node, isAsked] of [
+      ['B', !first[0].join],
+      ['E', Boolean(first[0].join)],
+    ]) {
+      await one.run('the menu', () => board.ring.confirmRemoval(node));
+      expect(one.confirmations.question !== undefined, node).toBe(isAsked);
+      await one.run('cancel', one.confirmations.cancel);
+    }
+    await act([{ reconnect: {} }]);
+    await act(second);
+    expect([board.ring.ui.notice, board.members.join('')]).toEqual(['', last]);
+  }),
+);
+
 test('a client keeps its context through any number of later requests', () =>
   withBoard({ hosts: 'durable-object' }, async (one, board) => {
     await press(one, 'Ann', 'put');

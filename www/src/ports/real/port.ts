@@ -38,6 +38,7 @@ import { tintsOf } from '../../ui/ring/turns';
 import { HoldControls } from './clock';
 import { Confirmations } from './confirmations';
 import { LiveCopyChanges } from './copy-changes';
+import { divergenceBy } from './divergence';
 import { LiveGossip } from './gossip';
 import { OtherKeys } from './other-keys';
 import { type Desktop, PowerCuts } from './power-cuts';
@@ -343,7 +344,9 @@ export class RealPort implements RingPort {
   }
 
   confirmRemoval(node: string): void {
-    this.confirmations.remove(node);
+    const obstacle = divergenceBy([{ leave: { node } }], this.ring.members);
+    if (obstacle) this.ui.say(obstacle);
+    else this.confirmations.remove(node);
   }
 
   expectKill(node: string): void {
@@ -352,7 +355,7 @@ export class RealPort implements RingPort {
 
   async act(commands: readonly Command[]): Promise<void> {
     const { ui, recovery } = this.ring;
-    const obstacle = obstacleTo(this, commands);
+    const obstacle = obstacleTo(this, commands) || divergenceBy(commands, this.ring.members);
     ui.say(obstacle);
     if (obstacle) return;
     this.hooks.onAct?.(commands);
