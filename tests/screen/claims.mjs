@@ -206,8 +206,8 @@ const CLAIMS = {
     (!hasLostDisk || versionsOn(truth.nodes[node]).length === 0) &&
     isSuspected === (truth.members.some(isUp(truth)) && isSuspectedByAll(truth, node)),
   recovery(truth, { node, suspecters, waiting, unhinted }) {
-    // A removed node runs until it has handed over its keys.
-    const running = Object.keys(truth.nodes).filter(isUp(truth));
+    // A node counts until it has handed over its keys. On a server it runs on, and nobody hears it.
+    const running = members(truth).filter(isUp(truth));
     const back = node ? [node] : running;
     const suspects = (name) => back.some((other) => truth.nodes[name].suspects?.includes(other));
     const isUnhinted = (ofKey) =>
@@ -370,6 +370,7 @@ export function falseCard(truth, copies) {
       if (node?.state === 'up') return `the card of ${name} says that it is unknown`;
       continue;
     }
+    if (!node) return `${name} has been deleted, but has a card`;
     // Beside a current hint, a card only names the older ones.
     const isOmitted = (copy) =>
       state === 'current' && copy.hintFor && copy.versions.every(({ id }) => id !== known[0]?.id);

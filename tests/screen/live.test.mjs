@@ -84,6 +84,21 @@ test('a failed write that repeats an old value is not taken for a loss', () => v
 
 test('a key keeps its latest replicas when every member loses its disk', () => visit(38, {}));
 
+test('a removed node gets no card when a write that it acknowledged is lost', () =>
+  withVisit({ ...DEFAULT_RING, settings: { ...settingsOf(0), w: 3 } }, async (one) => {
+    const { commands, world } = one;
+    await one.press();
+    const [leaver] = one.truth().replicas;
+    await one.run('remove', () => commands.remove(leaver));
+    await world.scheduler.pass(13_000);
+    const { replicas } = one.truth();
+    for (const name of replicas) await one.run('erase', () => commands.fault(name, 'lose-disk'));
+    one.erasedAt = world.scheduler.now;
+    await one.run('restart', () => commands.restartAll(replicas));
+    await world.scheduler.pass(13_000);
+    await one.check();
+  }));
+
 test.each(['kill', 'lose-disk'])('a removal that waits for refills can go on (%s)', (kind) =>
   withVisit(DEFAULT_RING, async (one) => {
     const { commands, world } = one;

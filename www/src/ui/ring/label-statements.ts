@@ -77,7 +77,9 @@ export function copyStatements(
   const hasBuffer = run.settings.write_buffer > 0;
   const write = lostWrite(run, view);
   const losers = new Set(write?.answers.map(({ node }) => run.nodeIndex(node)));
-  for (const node of [...losers, ...asked]) if (!byNode.has(node)) byNode.set(node, []);
+  // A node that has left the ring has no index.
+  for (const node of [...losers, ...asked])
+    if (node >= 0 && !byNode.has(node)) byNode.set(node, []);
   return [...byNode].map(([node, all]) => {
     const held = withoutOlderHints(all, view);
     const distinct = new Map(held.flatMap((one) => one.versions).map((v) => [v.id, v]));
