@@ -301,7 +301,8 @@ export class Visit {
 
   async press() {
     const { ring, world } = this;
-    const { action } = this.narration();
+    // The shop has no main button, so the visitor returns to the whiteboard.
+    const action = ring.isShop ? { do: 'show-cart' } : this.narration().action;
     if (!action) return;
     const before = world.machines.length;
     const commands = commandsOf(action);

@@ -20,6 +20,8 @@ const GESTURES = 7;
 const HOT = 'apple';
 
 const sum = (counts) => Object.values(counts).reduce((all, one) => all + one, 0);
+const abridged = (names) =>
+  names.length > 6 ? [...names.slice(0, 5), `${names.length - 5} others`] : names;
 const figuresIn = (text) =>
   text.match(/(?<![:\w])\d[\d,.]*\d|(?<![:\w])\d/g).map((it) => Number(it.replace(',', '')));
 
@@ -124,9 +126,11 @@ class Walker {
       expect(Object.fromEntries(routes)).toEqual(moves);
       if (sum(moves) === 0) return;
       const [, from, to] = /moved from (.*) to (.*?)\./.exec(this.caption);
-      expect([from, to].map((it) => it.match(/[A-Z]/g))).toEqual([ends(0), ends(1)]);
-      expect(figuresIn(this.caption)).toEqual([sum(moves), this.added * before.n]);
-      expect(figuresIn(transfersOfBoard(this.board).total[0])).toEqual(figuresIn(this.caption));
+      const parts = [from, to].map((it) => it.split(/, | and /));
+      expect(parts).toEqual([abridged(ends(0)), abridged(ends(1))]);
+      const totals = [sum(moves), this.added * before.n];
+      expect(figuresIn(this.caption.replace(/\d+ others/, ''))).toEqual(totals);
+      expect(figuresIn(transfersOfBoard(this.board).total[0])).toEqual(totals);
       for (const [node, bar] of Object.entries(this.row('all keys')))
         expect(bar.former, node).toBe(former[node] ?? 0);
     };
